@@ -138,10 +138,10 @@ public final class Moor {
             return callWithDefaults(given[0], surroundings.withArguments(given));
         }
         String[] args = given.length == 0 ? new String[] {"help"} : given;
-        if (args.length > 1 && args[0].equals("batch") && args[1].equals("run")) {
-            // It has its own options, whereas the other actions of 'batch' are positional arguments.
+        if (args.length > 1 && VERBS.containsKey(args[0] + " " + args[1])) {
+            // A command of two words has its own options, whereas other second words are positional arguments.
             args = Arrays.copyOfRange(args, 1, args.length);
-            args[0] = BATCH_RUN;
+            args[0] = given[0] + " " + given[1];
         }
         var named = args[args[0].equals("help") && args.length > 1 ? 1 : 0];
         if (ClientArchive.lacks(named)) {
@@ -158,11 +158,10 @@ public final class Moor {
                         : args);
     }
 
-    /** Returns whether the first word may be a kind of workload. The command 'pool' has one action of its own. */
+    /** Returns whether the first word may be a kind of workload. */
     private static boolean namesKind(String... args) {
         return VERBS.containsKey(args[0])
-                ? args[0].equals("pool") && args.length > 2 && args[1].matches("(?!check$)[a-z][a-z-]*")
-                : args[0].matches("[a-z][a-z0-9-]*");
+                ? PoolVerb.leavesToKind(args) : args[0].matches("[a-z][a-z0-9-]*");
     }
 
     private static FailedException unknownCommand(String name) {

@@ -14,7 +14,7 @@ class AlertsAndRebalanceVerbsTest {
             var terminal = Terminal.at(master, home);
             master.answer("GET /moorage/v1/alerts", 200, """
                     {"enabled":true,"receiver":"example.org","open":[],"queued":0}""");
-            master.answer("GET /v2/rebalance", 200, """
+            master.answerNow(FakeMaster.SERVICES, 200, """
                     {"active":false,"plan":{"moves":[],"stays":[]}}""");
 
             assertThat(terminal.run("alerts").output()).endsWith("No alert is open.\n");

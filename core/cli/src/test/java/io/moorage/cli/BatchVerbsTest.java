@@ -28,7 +28,7 @@ class BatchVerbsTest {
         master.answer(
                 "GET /moorage/v1/workloads",
                 200,
-                "{\"kinds\":[{\"name\":\"batch\",\"plugin\":\"batch\",\"frameworkId\":\"fw-2\"}]}");
+                "{\"kinds\":[{\"name\":\"service\"},{\"name\":\"batch\",\"plugin\":\"batch\",\"frameworkId\":\"fw-2\"}]}");
     }
 
     @AfterEach

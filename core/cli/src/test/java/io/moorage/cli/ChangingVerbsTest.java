@@ -2,8 +2,6 @@ package io.moorage.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,11 +9,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ChangingVerbsTest {
     private static final String NEW = "{\"id\": \"/new\", \"cmd\": \"true\", \"cpus\": 0.25, \"mem\": 64}";
+    private static final String REPORT = FakeMaster.SERVICES + "/new";
+    private static final String WEB = "/moorage/v1/workloads/service/web";
     private static final String EVENTS = "event: TASK_UPDATED\ndata: {}\n\n";
 
     @TempDir
@@ -37,37 +35,14 @@ class ChangingVerbsTest {
     }
 
     @Test
-    void shouldListAnAppWithAnUnreachableInstanceAsUnhealthy() {
-        master.answerNow("GET /v2/apps", 200, """
-                {"apps":[{"id":"/db","moorage.explain":{"unreachableTasks":["db.1"]}},{"id":"/new"}]}""");
-
-        assertThat(terminal.run("ps").output())
-                .containsPattern("/db +unhealthy")
-                .containsPattern("/new +waiting");
-    }
-
-    @Test
-    void shouldReportAnAppThatIsScaledToZeroAsSuspended() throws IOException {
-        var app = "{\"id\":\"/new\",\"version\":\"v\",\"instances\":0,\"autoscale\":{\"minInstances\":2}}";
-        master.answer("GET /v2/apps/new", 404, "{}")
-                .answer("GET /v2/apps/new", 404, "{}")
-                .answer("POST /v2/apps", 201, app)
-                .answer("GET /v2/apps/new", 200, "{\"app\":" + app + "}");
-
-        assertThat(terminal.run("run", file(NEW)).output())
-                .contains("/new is suspended", "pauses autoscaling", "'moor scale /new 2'")
-                .doesNotContain("is running");
-    }
-
-    @Test
     void shouldShowPlacementAndStartAndEndWithTheAddress() throws IOException {
         // given
         master.answer("GET /v2/apps/new", 404, "{}")
                 .answer("GET /v2/apps/new", 404, "{}")
                 .answer("POST /v2/apps", 201, "{\"id\":\"/new\"}")
-                .answer("GET /v2/apps/new", 200, FakeMaster.recorded("app-new-waiting.json"))
-                .answer("GET /v2/apps/new", 200, FakeMaster.recorded("app-new-staged.json"))
-                .answer("GET /v2/apps/new", 200, FakeMaster.recorded("app-new-running.json"));
+                .answer(REPORT, 200, FakeMaster.recorded("service-new-waiting.json"))
+                .answer(REPORT, 200, FakeMaster.recorded("service-new-staged.json"))
+                .answer(REPORT, 200, FakeMaster.recorded("service-new-running.json"));
 
         // when
         var result = terminal.run("run", file(NEW));
@@ -85,35 +60,6 @@ class ChangingVerbsTest {
         assertThat(master.bodies()).containsExactly(NEW.replace(" ", ""));
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            http://  | {'healthChecks':[{'protocol':'MESOS_HTTP','portIndex':0}]}
-            https:// | {'healthChecks':[{'protocol':'HTTPS'}],'labels':{'HAPROXY_0_VHOST':'a.test'}}
-            ``       | {'healthChecks':[{'protocol':'MESOS_TCP'},{'protocol':'MESOS_HTTP','portIndex':1}]}
-            http://  | {'portDefinitions':[{'name':'api'}],'readinessChecks':[{'protocol':'HTTP','portName':'api'}]}
-            http://  | {'container':{'portMappings':[{'name':'http'}]}}
-            ``       | {'portDefinitions':[{'name':'postgres'},{'name':'http'}]}
-            http://  | {'labels':{'HAPROXY_0_VHOST':'a.test'}}
-            ``       | {'labels':{'HAPROXY_0_VHOST':'a.test','HAPROXY_0_MODE':'tcp'}}
-            """)
-    void shouldPrintAUrlOnlyForAPortThatIsKnownToServeHttp(String scheme, String fields) throws IOException {
-        // given
-        var mapper = new JsonMapper();
-        var running = mapper.readTree(FakeMaster.recorded("app-new-running.json"));
-        running.withObjectProperty("app").put("tasksHealthy", 1).setAll((ObjectNode)
-                mapper.readTree(fields.replace('\'', '"')));
-        master.answer("GET /v2/apps/new", 404, "{}")
-                .answer("GET /v2/apps/new", 404, "{}")
-                .answer("POST /v2/apps", 201, "{\"id\":\"/new\"}")
-                .answer("GET /v2/apps/new", 200, running.toString());
-
-        // when
-        var result = terminal.run("run", file(NEW));
-
-        // then
-        assertThat(result.output()).endsWith("\n" + scheme + "127.0.0.1:31005\n");
-    }
-
     @Test
     void shouldFollowAnAppThroughTheStartOfAnotherMaster() throws IOException {
         // given a master whose service framework does not run yet when it is asked again
@@ -121,9 +67,9 @@ class ChangingVerbsTest {
                 .answer("GET /v2/apps/new", 404, "{}")
                 .answer("GET /v2/apps/new", 404, "{}")
                 .answer("POST /v2/apps", 201, "{\"id\":\"/new\"}")
-                .answer("GET /v2/apps/new", 200, FakeMaster.recorded("app-new-waiting.json"))
-                .answer("GET /v2/apps/new", 404, "{}")
-                .answer("GET /v2/apps/new", 200, FakeMaster.recorded("app-new-running.json"));
+                .answer(REPORT, 200, FakeMaster.recorded("service-new-waiting.json"))
+                .answer(REPORT, 404, "{}")
+                .answer(REPORT, 200, FakeMaster.recorded("service-new-running.json"));
 
         // when
         var result = terminal.run("run", file(NEW));
@@ -187,7 +133,7 @@ class ChangingVerbsTest {
         master.answer("GET /v2/apps/new", 404, "{}")
                 .answer("GET /v2/apps/new", 404, "{}")
                 .answer("POST /v2/apps", 201, "{\"id\":\"/new\"}")
-                .answer("GET /v2/apps/new", 200, FakeMaster.recorded("app-new-waiting.json"));
+                .answer(REPORT, 200, FakeMaster.recorded("service-new-waiting.json"));
 
         // when
         var result = terminal.run("run", file(NEW), "--timeout", "0");
@@ -196,7 +142,7 @@ class ChangingVerbsTest {
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors())
                 .contains("Timed out waiting for '/new': 0 of 1 running.")
-                .contains("1 wait for an offer, and none has come yet.");
+                .contains("1 instance is waiting for an offer; none received yet.");
     }
 
     @Test
@@ -291,7 +237,7 @@ class ChangingVerbsTest {
     void shouldPointToForceWhenADeploymentIsInTheWay() throws IOException {
         // given
         master.answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"));
-        master.answer("PUT /v2/apps/web", 409, """
+        master.answer("POST " + WEB, 409, """
                 {"message": "App is locked by one or more deployments. Override with the option '?force=true'.",
                  "deployments": [{"id": "d-17"}]}""");
 
@@ -308,7 +254,7 @@ class ChangingVerbsTest {
     @Test
     void shouldNotSuggestForceForAConflictWithoutADeployment() throws IOException {
         master.answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"));
-        master.answer("PUT /v2/apps/web", 409, "{\"message\": \"Volume 'orders' allows one writer.\"}");
+        master.answer("POST " + WEB, 409, "{\"message\": \"Volume 'orders' allows one writer.\"}");
 
         assertThat(terminal.run("scale", "/web", "3").errors())
                 .contains("allows one writer")
@@ -316,17 +262,12 @@ class ChangingVerbsTest {
     }
 
     @Test
-    void shouldScaleRestartKillAndRemove() throws IOException {
+    void shouldScaleRestartKillAndRemove() {
         // given
-        master.answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"))
-                .answer("PUT /v2/apps/web", 200, "{\"deploymentId\":\"d\"}")
-                .answer("POST /v2/apps/web/restart", 200, "{\"deploymentId\":\"d\"}")
-                .answer("DELETE /v2/apps/web/tasks", 200, "{\"tasks\":[{},{}]}")
-                .answer(
-                        "DELETE /v2/apps/web/tasks/web.instance-aaaabbbb-1111-2222-3333-444455556666._app.1",
-                        200,
-                        "{\"task\":{}}")
-                .answer("DELETE /v2/apps/web", 200, "{\"deploymentId\":\"d\"}");
+        master.answer("POST " + WEB, 200, "{}")
+                .answer("POST " + WEB + "?action=restart&force=false&confirm=false", 200, "{\"message\":\"Restarting /web.\"}")
+                .answer("GET " + WEB + "?view=actions", 200, "{\"actions\":[{\"name\":\"restart\"},{\"name\":\"kill\"}]}")
+                .answer("DELETE " + WEB, 200, "{}");
 
         // when
         var scale = terminal.run("scale", "/web", "3", "--force");
@@ -338,14 +279,15 @@ class ChangingVerbsTest {
 
         // then
         assertThat(scale.output()).startsWith("Scaled /web from 2 to 3.\n");
-        assertThat(master.bodies()).containsExactly("{\"instances\":3}");
-        assertThat(master.requests()).contains("PUT /v2/apps/web?force=true");
+        assertThat(master.bodies()).startsWith("{\"count\":3}");
+        assertThat(master.requests()).contains("POST " + WEB + "?force=true");
         assertThat(restart.output()).isEqualTo("Restarting /web.\n");
         assertThat(killOne.output()).contains("Stopping web.aaaabbbb on quay");
-        assertThat(killAll.output()).contains("Stopping 2 tasks of /web");
-        assertThat(removed.output()).isEqualTo("Removed /web; stopping 2 tasks.\n");
+        assertThat(killAll.exitCode()).isZero();
+        assertThat(master.requests()).anyMatch(request -> request.contains("?action=kill"));
+        assertThat(removed.output()).isEqualTo("Removed service:/web.\n");
         assertThat(wrong.exitCode()).isEqualTo(1);
-        assertThat(wrong.errors()).contains("It is a task of app '/web'", "moor kill web.aaaabbbb");
+        assertThat(wrong.errors()).contains("It is a task of '/web'", "moor kill web.aaaabbbb");
     }
 
     private String file(String text) throws IOException {

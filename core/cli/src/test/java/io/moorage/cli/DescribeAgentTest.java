@@ -73,17 +73,13 @@ class DescribeAgentTest {
 
     @Test
     void shouldPreferAnAppToAnAgentOfTheSameName() throws IOException {
-        // given
-        master.answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"));
-
-        // then
         assertThat(terminal.run("describe", "web").output()).startsWith("/web");
     }
 
     @Test
     void shouldAcceptOnlyTheFullIdWhileWorkloadsCannotBeListed() {
         // given
-        master.answerNow("GET /v2/apps", 500, "{}");
+        master.answerNow("GET /moorage/v1/workloads", 500, "{}");
 
         // then
         assertThat(terminal.run("describe", "c-A1").output()).startsWith("host1: draining");

@@ -25,7 +25,7 @@ class FilesVerbTest {
 
     @BeforeEach
     void start() throws IOException {
-        master = new FakeMaster().answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"));
+        master = new FakeMaster();
         terminal = Terminal.at(master, home);
     }
 

@@ -50,6 +50,7 @@ class FollowingVerbsTest {
     void shouldShowATaskThatLivedBetweenTwoPollsAndStopWhenTheServiceIsRemoved() throws IOException {
         // given a failure before the command, which it must not print
         service();
+        master.answer(REPORT, 404, "{}");
         var old = run("web.old", "failed");
         master.answer(HISTORY, 200, page(run(FIRST, ""), old))
                 .answer(HISTORY, 200, page())
@@ -71,15 +72,14 @@ class FollowingVerbsTest {
                         "Task web.aaaabbbb failed on host1",
                         "'/web' was removed.");
         assertThat(result.exitCode()).isZero();
-        assertThat(master.requests()).contains(REPORT);
+        assertThat(master.requests()).contains(REPORT + "?include=rollout");
     }
 
     @ParameterizedTest
-    @CsvSource({"''", "'{\"taskId\":\"web.old\",\"state\":\"TASK_FAILED\"}'"})
+    @CsvSource({"''", "'{\"id\":\"web.old\"}'"})
     void shouldShowTheLastInstanceOfASleepingService(String earlierExit) {
-        master.answer("GET /v2/apps/web", 200, """
-                {"app":{"id":"/web","instances":1,"tasksDesired":0,"tasks":[],
-                 "moorage.explain":{"asleepSince":"2026-11-22T11:00:00Z","lastExits":[%s]}}}""".formatted(earlierExit));
+        master.answerNow(REPORT, 200, """
+                {"id":"/web","tasks":[],"rollout":{"asleep":true,"exits":[%s]}}""".formatted(earlierExit));
         master.answer(HISTORY, 200, page(run(FIRST, "killed"), run("web.old", "failed")));
         master.answer(file(FIRST), 200, "served\n").answer(file("web.old"), 200, "old\n");
 
@@ -96,7 +96,7 @@ class FollowingVerbsTest {
         var row = "{\"workloads\":[{\"id\":\"/web\",\"status\":\"%s\"}]}";
         master.answer(HISTORY, 200, page(run(FIRST, ""))).answer(HISTORY, 200, page(run(FIRST, "finished")));
         master.answer(file(FIRST), 200, "done\n").answer(REPORT, 200, "{\"id\":\"/web\",\"state\":\"READY\"}");
-        master.answer(rows, 200, row.formatted("suspended")).answer(rows, 200, row.formatted("succeeded"));
+        master.answerNow(rows, 200, row.formatted("suspended")).answer(rows, 200, row.formatted("succeeded"));
 
         // when
         var result = terminal.run("logs", "/web", "-f");
@@ -129,7 +129,7 @@ class FollowingVerbsTest {
         // then
         assertThat(result.output()).isEqualTo("one\ntwo\n");
         assertThat(result.errors()).contains("Task web.aaaaaaaa has ended.");
-        assertThat(master.requests()).last().asString().contains("agent=A1");
+        assertThat(master.requests()).last().asString().contains("agent=S1");
     }
 
     @Test
@@ -244,7 +244,6 @@ class FollowingVerbsTest {
     void shouldCreateAServiceAgainOnlyIfTheFailoverLostIt(int statusAfter, int writes) throws IOException {
         var app = "GET /v2/apps/new";
         master.answer(app, 404, "{}")
-                .answer(app, 404, "{}")
                 .answer(app, statusAfter, FakeMaster.recorded("app-new-waiting.json"))
                 .answer("POST /v2/apps", 503, NOT_READY)
                 .answer("POST /v2/apps", 201, "{}");
@@ -296,13 +295,9 @@ class FollowingVerbsTest {
 
     /** Serves an app with one task. */
     private void service() throws IOException {
-        var app = Json.read(FakeMaster.recorded("app-web.json"));
-        ((ArrayNode) app.at("/app/tasks")).remove(1);
-        master.answer("GET /v2/apps/web", 200, app.toString())
-                .answer(
-                        "GET /moorage/v1/workloads",
-                        200,
-                        "{\"kinds\":[{\"name\":\"service\",\"plugin\":\"service\",\"frameworkId\":\"fw-1\"}]}");
+        var report = Json.read(FakeMaster.recorded("service-web.json"));
+        ((ArrayNode) report.path("tasks")).remove(1);
+        master.answerNow(REPORT, 200, report.toString());
     }
 
     /** Serves a job whose tasks go through these states. */

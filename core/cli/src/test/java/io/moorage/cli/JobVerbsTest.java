@@ -141,10 +141,11 @@ class JobVerbsTest {
 
     @Test
     void shouldNotGuessBetweenAJobAndAnApp() {
-        master.answerNow("GET /v2/apps", 200, "{\"apps\":[{\"id\":\"/nightly\"}]}");
+        master.answerNow("GET /moorage/v1/workloads", 200, "{\"kinds\":[{\"name\":\"cron\"},{\"name\":\"service\"}]}")
+                .answer(FakeMaster.SERVICES + "/nightly", 200, "{\"id\":\"/nightly\"}");
         var logs = terminal.run("logs", "nightly");
         assertThat(logs.exitCode()).isEqualTo(1);
-        assertThat(logs.errors()).contains("'nightly' is ambiguous: 2 matches.", "app  /nightly", "cron:nightly");
+        assertThat(logs.errors()).contains("'nightly' is ambiguous: 2 matches.", "service:/nightly", "cron:nightly");
     }
 
     @Test
@@ -171,7 +172,7 @@ class JobVerbsTest {
         assertThat(terminal.run("describe", "watch-1").output()).contains("watch-1: running", "fw-9", "agent       S1");
         assertThat(terminal.run("kill", "watch-1").errors())
                 .contains("can only be killed by that framework's scheduler");
-        assertThat(terminal.run("scale", "watch-1", "2").errors()).contains("Expected an app, but found task watch-1");
+        assertThat(terminal.run("scale", "watch-1", "2").errors()).contains("Expected a workload, but found task watch-1");
     }
 
     @Test
@@ -189,7 +190,6 @@ class JobVerbsTest {
 
     @Test
     void shouldShowLogsOfAJobWhereNoServicesAre() {
-        master.answerNow("GET /v2/info", 404, "{}").answerNow("GET /v2/apps", 404, "{}");
         master.answer("GET /moorage/v1/tasks/fw-2/ct.1.0.nightly.ab/file", 200, "text/plain", "a report\n");
         assertThat(terminal.run("logs", "nightly").output()).contains("a report");
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code describe} and {@code usage} show of rented machines. */
 class NodePoolVerbsTest {
     private static final String KINDS = "GET /moorage/v1/workloads";
-    private static final String COSTS = "GET /moorage/v1/pools/costs";
+    private static final String COSTS = KINDS + "/pool";
 
     @TempDir
     private Path home;
@@ -29,10 +29,10 @@ class NodePoolVerbsTest {
         master.answer("GET /moorage/v1/usage/report", 200, """
                 {"from":"2026-01-01T00:00:00Z","to":"2026-01-02T00:00:00Z","recordedSeconds":60,"total":0,"items":[]}""");
         master.answer(COSTS, 200, """
-                {"rows":[{"pool":"burst","role":"eng/web","machineHours":1.5,"cost":0.075},
-                         {"pool":"burst","role":"engine","machineHours":1,"cost":0.05},
-                         {"pool":"burst","role":"=a,\\"b","machineHours":1,"cost":0.05},
-                         {"pool":"burst","role":null,"machineHours":0.5,"cost":0.025}]}""");
+                {"rows":[{"workload":"burst","role":"eng/web","machineHours":1.5,"cost":0.075},
+                         {"workload":"burst","role":"engine","machineHours":1,"cost":0.05},
+                         {"workload":"burst","role":"=a,\\"b","machineHours":1,"cost":0.05},
+                         {"workload":"burst","role":null,"machineHours":0.5,"cost":0.025}]}""");
     }
 
     @AfterEach
@@ -46,7 +46,7 @@ class NodePoolVerbsTest {
                 .containsPattern("burst +eng/web +1.500 +0.0750")
                 .containsPattern("burst +\\(unused\\) +0.500 +0.0250")
                 .containsPattern("TOTAL .* 4.000 +0.2000");
-        assertThat(master.requests()).anyMatch(line -> line.matches(COSTS + "\\?from=2026-01-01T.*&to=2026-01-02T.*"));
+        assertThat(master.requests()).anyMatch(line -> line.matches(COSTS + "\\?view=costs&from=2026-01-01T.*&to=2026-01-02T.*"));
         assertThat(terminal.run("usage", "--role", "eng", "--json").json().path("machines"))
                 .map(row -> row.path("role").asText())
                 .containsExactly("eng/web");
@@ -55,9 +55,9 @@ class NodePoolVerbsTest {
     @Test
     void shouldSumTheCostsOfEachProvider() {
         master.answerNow(COSTS, 200, """
-                {"rows":[{"pool":"a","provider":"gce","role":"x","machineHours":1,"cost":2},
-                         {"pool":"b","provider":"ec2","role":"x","machineHours":1,"cost":3},
-                         {"pool":"c","provider":"gce","role":null,"machineHours":2,"cost":4}]}""");
+                {"rows":[{"workload":"a","provider":"gce","role":"x","machineHours":1,"cost":2},
+                         {"workload":"b","provider":"ec2","role":"x","machineHours":1,"cost":3},
+                         {"workload":"c","provider":"gce","role":null,"machineHours":2,"cost":4}]}""");
 
         assertThat(terminal.run("usage", "machines").output())
                 .containsPattern("b +x +1.000 +3.0000 +ec2")
@@ -98,21 +98,23 @@ class NodePoolVerbsTest {
     @Test
     void shouldWarnOfLeftMachinesAfterAForcedRemoval() {
         var path = "/moorage/v1/workloads/pool/burst";
-        master.answer("GET " + path, 200, "{\"id\":\"burst\",\"state\":\"STOPPING\"}");
+        var report = "{\"id\":\"burst\",\"afterRemoval\":[\"Check at the provider.\"]}";
+        master.answer("GET " + path, 200, report).answer("GET " + path, 200, report);
         master.answer("GET " + path, 404, "{}");
         master.answer("DELETE " + path, 200, "{}");
 
         assertThat(terminal.run("rm", "pool:burst", "--force").output()).contains("Check at the provider");
-        assertThat(master.requests()).contains("DELETE " + path + "?force=true");
+        assertThat(master.requests()).contains("DELETE " + path + "?purge=false&force=true");
     }
 
     @Test
     void shouldDescribeAPoolWithItsMachines() throws IOException {
         master.answer("GET /moorage/v1/workloads/pool/burst", 200, """
-                {"kind":"pool","id":"burst","role":"*","state":"READY","message":""}""");
-        master.answer("GET /moorage/v1/pools/machines", 200, """
-                {"machines":[{"id":"burst-1","type":"small","state":"STARTING","providerId":null,"agentId":null,
-                              "pricePerHour":0.05,"since":"2026-11-22T11:59:30Z","keptBy":["volume 'db'"]}]}""");
+                {"kind":"pool","id":"burst","role":"*","state":"READY","message":"","tables":[{
+                 "titles":["MACHINE","TYPE","STATE","AGENT","PRICE/H","REQUESTED","KEPT BY"],
+                 "rows":[["burst-1","small","starting","","0.05","2026-11-22T11:59:30Z","volume 'db'"]]}]}""");
+        master.answer("GET /moorage/v1/workloads/pool/burst?view=output&command=describe", 200, """
+                {"output":{"machines":[{"id":"burst-1"}]}}""");
 
         assertThat(terminal.run("describe", "pool:burst").output())
                 .containsPattern("burst-1 +small +starting .* 0.05 +30.* ago +volume 'db'")
@@ -130,8 +132,7 @@ class NodePoolVerbsTest {
                 {"kind":"pool","id":"burst","role":"*","state":"READY","message":"Machines: 1 starting."}""");
         master.answer("GET /moorage/v1/explain/workloads/pool/burst", 200, """
                 {"causes":[{"type":"status","message":"Machines: 1 busy.","fix":""}]}""");
-        master.answer("GET /moorage/v1/pools/machines", 200, "{\"machines\":[]}");
-
+        
         assertThat(terminal.run("describe", "pool:burst").output())
                 .contains("1 busy")
                 .doesNotContain("1 starting");

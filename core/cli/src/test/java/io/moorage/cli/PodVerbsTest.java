@@ -26,10 +26,10 @@ class PodVerbsTest {
     void start() throws IOException {
         master = new FakeMaster().answer("GET " + KINDS, 200, """
                         {"kinds":[{"name":"pod","plugin":"service","frameworkId":"f"}]}""").answer("GET " + KINDS + "/pod/a-b", 200, """
-                        {"id":"/a-b","state":"STARTING","tasks":[
-                          {"id":"first","agentId":"a","state":"TASK_FINISHED"},
-                          {"id":"second","agentId":"a","state":"TASK_RUNNING"},
-                          {"id":"main","agentId":"a","state":"TASK_STARTING"}]}""");
+                        {"id":"/a-b","state":"STARTING","rollout":{},"tasks":[
+                          {"id":"first","agentId":"a","host":"h","state":"TASK_FINISHED"},
+                          {"id":"second","agentId":"a","host":"h","state":"TASK_RUNNING"},
+                          {"id":"main","agentId":"a","host":"h","state":"TASK_STARTING"}]}""");
         terminal = Terminal.at(master, home);
     }
 
@@ -59,16 +59,13 @@ class PodVerbsTest {
     }
 
     @Test
-    void shouldReportASuspendedPodWithoutItsUrl() throws IOException {
-        master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/web\"}")
-                .answer("GET " + KINDS + "/pod/web", 200, """
-                        {"id":"/web","state":"ready","definition":{"scaling":{"instances":0}}}""")
-                .answer("GET /v2/discovery/apps/web", 200, "{\"urls\":[\"https://a.test\"]}");
+    void shouldReportTheKindsResultInsteadOfTheState() throws IOException {
+        submit("{'stage':'SETTLED','result':'/web is suspended'},'afterRun':[]");
         var file = Files.writeString(home.resolve("pod.yaml"), "id: /web\ncontainers: [{name: main}]\n");
 
         assertThat(terminal.run("run", file.toString()).output())
-                .contains("/web is suspended", "'moor scale /web 1'")
-                .doesNotContain("ready", "a.test");
+                .contains("/web is suspended")
+                .doesNotContain("ready");
     }
 
     @Test
@@ -81,9 +78,7 @@ class PodVerbsTest {
 
     @Test
     void shouldPrintThePublicUrlOnceThePodRuns() throws IOException {
-        master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/web\"}")
-                .answer("GET " + KINDS + "/pod/web", 200, "{\"id\":\"/web\",\"state\":\"ready\"}")
-                .answer("GET /v2/discovery/apps/web", 200, "{\"urls\":[\"https://a.test\"]}");
+        submit("{'stage':'SETTLED'},'afterRun':['Public URL: https://a.test']");
         var file = Files.writeString(home.resolve("pod.yaml"), "id: /web\ncontainers: [{name: main}]\n");
 
         assertThat(terminal.run("run", file.toString()).output()).contains("Public URL: https://a.test");
@@ -91,17 +86,11 @@ class PodVerbsTest {
 
     @Test
     void shouldFailForAPodThatIsAlwaysReadyButKeepsExiting() throws IOException {
-        master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/web\"}")
-                .answer("GET " + KINDS + "/pod/web", 200, "{\"id\":\"/web\",\"state\":\"ready\"}")
-                .answer("GET /v2/info", 200, "{\"frameworkId\":\"f\"}");
         for (var age : List.of("old", "new")) {
             var exits = Stream.of(1, 2, 3)
-                    .map(number -> "{\"taskId\":\"%s%d\",\"exit\":{\"code\":3}}".formatted(age, number))
+                    .map(number -> "{'id':'%s%d','result':'exit code 3','failure':true}".formatted(age, number))
                     .toList();
-            master.answer(
-                    "GET /v2/status/web",
-                    200,
-                    "{\"shortestUptimeMillis\":5,\"lastExits\":[%s]}".formatted(String.join(",", exits)));
+            submit("{'stage':'SETTLED','uptimeMillis':5,'exits':[%s]}".formatted(String.join(",", exits)));
         }
         var file = Files.writeString(home.resolve("pod.yaml"), "id: /web\ncontainers: [{name: main}]\n");
 
@@ -112,13 +101,22 @@ class PodVerbsTest {
 
     @Test
     void shouldWarnOfASharedDnsNameInADryRunASubmissionAndADescription() throws IOException {
-        master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/a-b\"}")
-                .answer("GET /v2/discovery/similar/a-b", 200, "{\"id\":\"/a-b\",\"createdAt\":{\"/b/a\":1}}");
+        var report = "{\"id\":\"/a-b\",\"dns\":{\"id\":\"/a-b\",\"createdAt\":{\"/b/a\":1}}}";
+        master.answer("POST " + KINDS + "/pod", 200, report).answerNow("GET " + KINDS + "/pod/a-b", 200, report);
         var file = Files.writeString(home.resolve("pod.yaml"), "id: /a-b\ncontainers: [{name: main}]\n")
                 .toString();
 
         assertThat(terminal.run("run", file, "--dry-run").errors()).contains("It resolves only to '/b/a'");
         assertThat(terminal.run("run", file, "--detach").errors()).contains("It resolves only to '/b/a'");
         assertThat(terminal.run("describe", "pod:/a-b").errors()).contains("It resolves only to '/b/a'");
+    }
+
+    /** Accepts the pod {@code /web}, and adds a report with this rollout. JSON may have single quotes. */
+    private void submit(String rollout) {
+        master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/web\",\"version\":\"1\"}")
+                .answer(
+                        "GET " + KINDS + "/pod/web",
+                        200,
+                        "{'id':'/web','state':'ready','rollout':%s}".formatted(rollout).replace('\'', '"'));
     }
 }

@@ -93,7 +93,7 @@ class ReadingVerbsTest {
 
         // then
         assertThat(result.output())
-                .contains("web.aaaaaaaa   /web   running   healthy   harbour   31000   59 s ago")
+                .contains("web.aaaaaaaa   /web       running   healthy   harbour   31000   59 s ago")
                 .doesNotContain("444455556666");
     }
 
@@ -115,6 +115,10 @@ class ReadingVerbsTest {
     @Test
     void shouldAnswerProgramsWithWhatTheMasterSaid() throws IOException {
         // when
+        master.answer(FakeMaster.SERVICES + "?view=output&command=ps", 200, "{\"output\":%s}".formatted(FakeMaster.recorded("apps.json")));
+        master.answer(
+                FakeMaster.SERVICES + "/web?view=output&command=describe", 200, """
+                {"output":{"app":{"id":"/web"},"state":"running"}}""");
         var apps = terminal.run("ps", "-o", "json").json();
         var app = terminal.run("describe", "/web", "--output", "json").json();
         var unknown = terminal.run("describe", "/nowhere", "--output", "json");
@@ -131,7 +135,6 @@ class ReadingVerbsTest {
     @Test
     void shouldDescribeWhyACrashingAppCrashes() throws IOException {
         // given
-        master.answer("GET /v2/apps/shop/crash", 200, FakeMaster.recorded("app-crash.json"));
         master.answer(
                 "GET /moorage/v1/tasks/fw-1/shop_crash.instance-cccccccc-1111-2222-3333-444455556666._app.3/file",
                 200,
@@ -153,9 +156,9 @@ class ReadingVerbsTest {
     @Test
     void shouldMarkAnInstanceThatIsNoLongerReady() {
         // given
-        master.answer("GET /v2/apps/shop/crash", 200, """
-                {"app":{"id":"/shop/crash","tasksRunning":1,"moorage.explain":{"unreadyTasks":["t1"]},
-                 "tasks":[{"id":"t1","state":"TASK_RUNNING"}]}}""");
+        master.answerNow(FakeMaster.SERVICES + "/shop/crash", 200, """
+                {"id":"/shop/crash","phase":"running","summary":"1 of 1 running, 1 not ready",
+                 "tasks":[{"id":"t1","state":"TASK_RUNNING","host":"quay","health":"not ready"}]}""");
 
         // when
         var result = terminal.run("describe", "crash");
@@ -201,7 +204,6 @@ class ReadingVerbsTest {
     @Test
     void shouldExplainWhatCanNeverBePlacedWithAmounts() throws IOException {
         // given
-        master.answer("GET /v2/apps/test/web", 200, FakeMaster.recorded("app-big.json"));
 
         // when
         var result = terminal.run("explain", "/test/web");
@@ -214,7 +216,7 @@ class ReadingVerbsTest {
                         "Cannot be placed in the current cluster",
                         "needs 64 cpus, agent harbour has 8 cpus",
                         "quay has 2 cpus");
-        assertThat(json.path("explain").path("waiting").asInt()).isEqualTo(1);
+        assertThat(json.path("work").path("waiting").asInt()).isEqualTo(1);
         assertThat(json.path("neverFits").asText()).contains("64 cpus");
     }
 
@@ -231,10 +233,6 @@ class ReadingVerbsTest {
     @Test
     void shouldAskTheMasterWhyOneInstanceIsNotOffered() throws IOException {
         // given
-        master.answer("GET /v2/apps/test/web", 200, FakeMaster.recorded("app-big.json"));
-        master.answerNow("GET /moorage/v1/plugins", 200, "{\"plugins\":[{\"id\":\"service\"}]}");
-        master.answer("GET /moorage/v1/explain/work/service/test/web", 200, """
-                {"id":"/test/web","waiting":1,"role":"eng","frameworkId":"fw-1","wants":{"cpus":64.0,"mem":64.0,"disk":0.0}}""");
         master.answer("GET /moorage/v1/explain/frameworks/fw-1", 200, OFFERS);
 
         // when
@@ -305,7 +303,6 @@ class ReadingVerbsTest {
     @Test
     void shouldShowTheLogsOfAllTasksOfAnApp() throws IOException {
         // given
-        master.answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"));
         for (String uuid : new String[] {"aaaaaaaa", "aaaabbbb"}) {
             master.answer(
                     "GET /moorage/v1/tasks/fw-1/web.instance-%s-1111-2222-3333-444455556666._app.1/file"
@@ -350,15 +347,15 @@ class ReadingVerbsTest {
     }
 
     @Test
-    void shouldSayThatThereIsNoServiceFramework() {
+    void shouldFailIfNoKindCanBeListed() {
         // given
-        master.answerNow("GET /v2/apps", 404, "");
+        master.answerNow(FakeMaster.SERVICES, 404, "");
 
         // when
         var result = terminal.run("ps");
 
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("cannot run services", "moor plugin list");
+        assertThat(result.errors()).contains("Cannot list the workloads of kind 'service'", "moor plugin list");
     }
 }

@@ -25,25 +25,25 @@ class WorkloadMatrixTest {
 
     /**
      * Each cell is a part of the command's output or of a request that it sends. A cell in parentheses is a part of
-     * the advice for a command that the kind does not support. Two values are for the plain and the prefixed ID.
+     * the advice for a command that the kind does not support.
      */
     private static final String MATRIX = """
-            command              | service                          | pod                        | cron                     | batch                   | crew
-            describe ID          | /web: running; service:/web      | pod:/clock: ready          | cron:nightly: ready      | batch:sweep: ready      | crew:demo: ready
-            explain ID           | /web: running; service:/web      | pod:/clock: ready          | cron:nightly             | batch:sweep             | crew:demo: ready
-            logs ID              | from service                     | from pod                   | from cron                | from batch              | from crew
-            exec ID -- true      | f/service-1/exec                 | f/pod-1/exec               | f/cron-1/exec            | f/batch-1/exec          | f/crew-1/exec
-            signal ID HUP        | HUP to service-1                 | HUP to pod-1               | HUP to cron-1            | HUP to batch-1          | HUP to crew-1
-            kill ID              | DELETE /v2/apps/web/tasks        | clock::instances/i-1       | action=kill              | action=kill             | action=kill
-            rm ID                | Removed /web; Removed service:   | Removed pod:/clock         | Removed cron:nightly     | Removed batch:sweep     | Removed crew:demo
-            scale ID 1           | from 1 to 1; of service:/web     | of pod:/clock to 1         | (moor run FILE)          | (moor run FILE)         | of crew:demo to 1
-            restart ID           | POST /v2/apps/web/restart        | /v2/pods/clock::restart    | (moor run FILE)          | action=restart          | action=restart
-            history ID           | v1                               | v1                         | ann                      | ann                     | ann
-            diff ID              | mem: 1 -> 2                      | mem: 1 -> 2                | mem: 1 -> 2              | mem: 1 -> 2             | mem: 1 -> 2
-            rollback ID          | rollback/web?version=v1          | rollback/clock?version=v1  | action=rollback          | action=rollback         | action=rollback
-            pause ID             | d-service/pause                  | Continue with 'moor resume | action=pause             | action=pause            | action=pause
-            resume ID --detach   | d-service/resume                 | d-pod/resume               | action=resume            | action=resume           | action=resume
-            promote ID --detach  | d-service/promote                | d-pod/promote              | (moor run FILE)          | (moor run FILE)         | (moor run FILE)
+            command             | service                  | pod                    | cron                 | batch               | crew
+            describe ID         | service:/web: ready      | pod:/clock: ready      | cron:nightly: ready  | batch:sweep: ready  | crew:demo: ready
+            explain ID          | service:/web: ready      | pod:/clock: ready      | cron:nightly         | batch:sweep         | crew:demo: ready
+            logs ID             | from service             | from pod               | from cron            | from batch          | from crew
+            exec ID -- true     | f/service-1/exec         | f/pod-1/exec           | f/cron-1/exec        | f/batch-1/exec      | f/crew-1/exec
+            signal ID HUP       | HUP to service-1         | HUP to pod-1           | HUP to cron-1        | HUP to batch-1      | HUP to crew-1
+            kill ID             | action=kill              | action=kill            | action=kill          | action=kill         | action=kill
+            rm ID               | Removed service:/web     | Removed pod:/clock     | Removed cron:nightly | Removed batch:sweep | Removed crew:demo
+            scale ID 1          | service:/web from 0 to 1 | pod:/clock from 0 to 1 | (moor run FILE)      | (moor run FILE)     | of crew:demo to 1
+            restart ID          | action=restart           | action=restart         | (moor run FILE)      | action=restart      | action=restart
+            history ID          | ann                      | ann                    | ann                  | ann                 | ann
+            diff ID             | mem: 1 -> 2              | mem: 1 -> 2            | mem: 1 -> 2          | mem: 1 -> 2         | mem: 1 -> 2
+            rollback ID         | action=rollback          | action=rollback        | action=rollback      | action=rollback     | action=rollback
+            pause ID            | action=pause             | action=pause           | action=pause         | action=pause        | action=pause
+            resume ID --detach  | action=resume            | action=resume          | action=resume        | action=resume       | action=resume
+            promote ID --detach | action=promote           | action=promote         | (moor run FILE)      | (moor run FILE)     | (moor run FILE)
             """;
 
     @TempDir
@@ -53,7 +53,7 @@ class WorkloadMatrixTest {
 
     @BeforeAll
     static void start() throws IOException {
-        master = withBundledFrameworks();
+        master = new FakeMaster();
         master.answer(
                 "GET " + KINDS,
                 200,
@@ -63,9 +63,9 @@ class WorkloadMatrixTest {
                                 .toList()));
         IDS.forEach((kind, id) -> {
             var path = KINDS + "/" + kind + (id.startsWith("/") ? "" : "/") + id;
-            master.answer("GET " + path, 200, """
+            master.answerNow("GET " + path, 200, """
                     {"id":"%s","state":"READY","components":[{"name":"main","ready":1,"desired":1,"scalable":%b}],
-                     "status":{},%s"tasks":[{"id":"%s-1","agentId":"a","state":"TASK_RUNNING"}]}""".formatted(id, !kind.matches("cron|batch"), kind.matches("cron|batch") ? "\"lifetime\":\"finite\"," : "", kind))
+                     "status":{},%s"tasks":[{"id":"%s-1","agentId":"a","host":"h","state":"TASK_RUNNING"}]}""".formatted(id, !kind.matches("cron|batch"), kind.matches("cron|batch") ? "\"lifetime\":\"finite\"," : rollout(kind), kind))
                     .answer("POST " + path, 200, "{\"component\":\"main\"}")
                     .answer("GET " + path + "?view=actions", 200, actions(kind))
                     .answer(
@@ -82,9 +82,14 @@ class WorkloadMatrixTest {
         });
     }
 
+    private static String rollout(String kind) {
+        return kind.equals("crew") ? "" : "\"rollout\":{\"stage\":\"SETTLED\"},";
+    }
+
     private static String actions(String kind) {
         return "{\"actions\":%s}"
-                .formatted(Stream.of("restart", "kill", "pause", "resume", "rollback")
+                .formatted(Stream.of("restart", "kill", "pause", "resume", "rollback", "promote")
+                        .filter(name -> !name.equals("promote") || kind.matches("service|pod"))
                         .filter(name -> !(kind + name).equals("cronrestart"))
                         .map("{\"name\":\"%s\"}"::formatted)
                         .toList());
@@ -101,10 +106,10 @@ class WorkloadMatrixTest {
         for (var row : rows.subList(1, rows.size())) {
             for (int column = 1; column < row.size(); column++) {
                 var kind = rows.getFirst().get(column);
-                var expected = List.of(row.get(column).split("; ", -1));
-                cells.add(Arguments.of(row.getFirst().replace("ID", IDS.get(kind)), kind, expected.getFirst()));
+                var expected = row.get(column);
+                cells.add(Arguments.of(row.getFirst().replace("ID", IDS.get(kind)), kind, expected));
                 cells.add(Arguments.of(
-                        row.getFirst().replace("ID", kind + ":" + IDS.get(kind)), kind, expected.getLast()));
+                        row.getFirst().replace("ID", kind + ":" + IDS.get(kind)), kind, expected));
             }
         }
         return cells.build();
@@ -153,44 +158,11 @@ class WorkloadMatrixTest {
 
     @Test
     void shouldNotAbbreviateAPrefixedId() throws IOException {
-        try (var other = withBundledFrameworks()) {
-            other.answerNow("GET /v2/apps", 200, "{\"apps\":[{\"id\":\"/shop/web\"}]}");
+        try (var other = new FakeMaster()) {
+            other.answerNow(FakeMaster.SERVICES + "/web", 404, "{}");
 
             assertThat(Terminal.at(other, home).run("rm", "service:/web").errors())
                     .contains("'service:/web' not found.");
         }
-    }
-
-    private static FakeMaster withBundledFrameworks() throws IOException {
-        var app = """
-                {"id":"/web","instances":1,"tasksRunning":1,"tasks":[{"id":"service-1","state":"TASK_RUNNING"}]}""";
-        var history = """
-                {"rollbackVersion":"v1",
-                 "versions":[{"version":"v2","definition":{"mem":2}},{"version":"v1","definition":{"mem":1}}]}""";
-        var fake = new FakeMaster()
-                .answerNow("GET /v2/info", 200, "{\"frameworkId\":\"f\"}")
-                .answerNow("GET /v2/apps", 200, "{\"apps\":[%s]}".formatted(app))
-                .answer("GET /v2/apps/web", 200, "{\"app\":%s}".formatted(app))
-                .answer("GET /v2/history/web", 200, history)
-                .answer("GET /v2/history/clock", 200, history)
-                .answer("GET /v2/pods/clock::status", 200, "{\"instances\":[{\"id\":\"i-1\"}]}")
-                .answer("GET /v2/deployments", 200, """
-                        [{"moorage.progress":{"id":"d-service","state":"running","apps":[{"app":"/web"}]}},
-                         {"moorage.progress":{"id":"d-pod","state":"paused","apps":[{"app":"/clock"}]}}]""");
-        Stream.of(
-                        "PUT /v2/apps/web",
-                        "DELETE /v2/apps/web",
-                        "DELETE /v2/apps/web/tasks",
-                        "DELETE /v2/pods/clock::instances/i-1",
-                        "POST /v2/apps/web/restart",
-                        "POST /v2/pods/clock::restart",
-                        "POST /v2/rollback/web",
-                        "POST /v2/rollback/clock")
-                .forEach(request -> fake.answer(request, 200, "{}"));
-        for (var command : List.of("pause", "resume", "promote")) {
-            fake.answer("POST /v2/deployments/d-service/" + command, 200, "{}")
-                    .answer("POST /v2/deployments/d-pod/" + command, 200, "{}");
-        }
-        return fake;
     }
 }

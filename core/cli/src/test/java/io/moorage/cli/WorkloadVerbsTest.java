@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +33,7 @@ class WorkloadVerbsTest {
         master.answer(
                         "GET /moorage/v1/workloads",
                         200,
-                        "{\"kinds\":[{\"name\":\"crew\",\"plugin\":\"p\",\"frameworkId\":\"f\"}]}")
+                        "{\"kinds\":[{\"name\":\"crew\",\"plugin\":\"p\",\"frameworkId\":\"f\"},{\"name\":\"service\"}]}")
                 .answer("GET " + KIND, 200, "{\"workloads\":[" + READY + "]}")
                 .answer("POST " + KIND, 201, "{\"created\":true}")
                 .answer("GET " + KIND + "/demo", 200, READY);
@@ -100,6 +99,7 @@ class WorkloadVerbsTest {
     @Test
     void shouldWaitWhileARemovedWorkloadIsStopping() {
         master.answer("DELETE " + KIND + "/demo", 200, "{}")
+                .answer("GET " + KIND + "/demo", 200, READY)
                 .answer("GET " + KIND + "/demo", 200, REPORT.formatted("STOPPING", 1))
                 .answer("GET " + KIND + "/demo", 200, "{\"state\":\"SUCCEEDED\",\"message\":\"Data kept.\"}");
 
@@ -136,9 +136,7 @@ class WorkloadVerbsTest {
 
     @Test
     void shouldWorkWithoutAccessToTheBundledFrameworks() {
-        for (var path : List.of("/v2/info", "/v2/apps", "/moorage/v1/batch")) {
-            master.answerNow("GET " + path, 403, "{}");
-        }
+        master.answerNow(FakeMaster.SERVICES, 403, "{}").answer(FakeMaster.SERVICES + "/demo", 403, "{}");
 
         assertThat(terminal.run("ps").output()).contains("demo");
         assertThat(terminal.run("describe", "demo").output()).startsWith("crew:demo: ready");

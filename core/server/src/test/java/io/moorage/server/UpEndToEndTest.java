@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
-import io.moorage.cli.workload.service.App;
-import io.moorage.cli.workload.service.AppFollower;
-import io.moorage.cli.workload.service.Services;
 import io.moorage.testing.Await;
 import io.moorage.testing.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -71,10 +67,10 @@ class UpEndToEndTest {
         ProcessHandle first = process().orElseThrow();
         String before = taskId();
         first.destroyForcibly();
-        App replaced = awaitReplacement(before);
+        awaitReplacement(before);
 
         // then
-        assertThat(replaced.running()).isEqualTo(1);
+        assertThat(tasks()).hasSize(1);
         assertThat(terminal.run("describe", "sleeper").output()).contains("signal 9");
 
         // when up is asked for once more
@@ -231,12 +227,9 @@ class UpEndToEndTest {
         return tasks.valueStream().map(task -> task.path("id").asText()).toList();
     }
 
-    private App awaitReplacement(String before) throws Exception {
-        var master = terminal.master();
+    private void awaitReplacement(String before) throws Exception {
         Await.until("the task is replaced", this::tasks, ids -> !ids.contains(before));
-        try (var follower = new AppFollower(new Services(master), "/sleeper", Duration.ofSeconds(60), line -> {})) {
-            return follower.await();
-        }
+        Await.until("it runs", () -> terminal.run("describe", "sleeper").output(), text -> text.contains("running, 1 of 1"));
     }
 
     /** Of this test alone: the same may run elsewhere on this host. */

@@ -24,19 +24,25 @@ class BundledNamesTest {
 
     private static final Pattern COMMENT = Pattern.compile("\\s*(/\\*|\\*|//).*");
 
+    /** The CLI's importers of other formats, and its one package for documented commands that use local files or a terminal. */
+    private static final Pattern EXEMPT =
+            Pattern.compile("/io/moorage/cli/(migration|workload/(compose|convert|importers|local))/");
+
     @ParameterizedTest
-    @ValueSource(strings = {"core/master", "core/engine"})
+    @ValueSource(strings = {"core/master", "core/engine", "core/cli"})
     void shouldNameNoBundledFrameworkKindOrRoute(String module) throws IOException {
         var found = new ArrayList<String>();
         try (var files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
-            for (var file : files.filter(Files::isRegularFile).toList()) {
+            for (var file : files.filter(Files::isRegularFile)
+                    .filter(path -> !EXEMPT.matcher(path.toString()).find())
+                    .toList()) {
                 names(Files.readString(file)).forEach(name -> found.add(file.getFileName() + ": " + name));
             }
         }
 
         assertThat(found)
                 .as(
-                        "Let the plugin declare what the master must know, as with PluginLabels, so that every plugin can have it.")
+                        "Let the plugin declare what the master or the CLI must know, as with PluginLabels or its report, so that every plugin can have it.")
                 .isEmpty();
     }
 

@@ -96,8 +96,12 @@ final class ServiceScheduler extends BundledScheduler implements OwnerAware {
         var history = new WorkloadHistory(
                 start, (turn, id) -> engine.state().app(new AppId(id)).isPresent());
         addParticipant(history);
-        services = new ServiceKind(engine, history);
-        pods = new PodKind(engine, history);
+        var sources = new ServiceKind.Sources(
+                (turn, app) -> discovery.describe(turn, app, true),
+                discovery::similar,
+                (turn, id) -> requestScaler.report(turn, id).or(() -> autoscaler.report(id)));
+        services = new ServiceKind(engine, history, sources);
+        pods = new PodKind(engine, history, sources);
         addParticipant(engine.state()
                 .notifier()
                 .start(start, (turn, id) -> new AppObservation(engine, turn.now()).of(id)));

@@ -89,6 +89,7 @@ class AppListEntryTest {
         row("unhealthy");
         assertThat(host.get("/v2/apps?embed=moorage.explain").findValue("unreachableTasks"))
                 .hasSize(1);
+        assertThat(host.get(KIND).at("/workloads/0/columns/STATE").asText()).isEqualTo("unhealthy");
     }
 
     @Test

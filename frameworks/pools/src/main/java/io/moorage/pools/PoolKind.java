@@ -1,14 +1,18 @@
 package io.moorage.pools;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
+import io.moorage.api.scheduler.Response;
 import io.moorage.pools.fleet.Controller;
 import io.moorage.pools.fleet.Fleet;
 import io.moorage.pools.fleet.Pool;
 import io.moorage.pools.model.PoolReader;
 import io.moorage.pools.model.PoolSpec;
 import io.moorage.workload.Turn;
+import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
@@ -21,7 +25,9 @@ import io.moorage.workload.notify.Notifier;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The requests that create, change and remove pools.
@@ -42,6 +48,47 @@ record PoolKind(
     @Override
     public Optional<Workload> find(Turn turn, String id) {
         return report(id).map(PoolReport::workload);
+    }
+
+    @Override
+    public void addDetails(Turn turn, String id, Workload report) {
+        var rows = machines(id)
+                .valueStream()
+                .map(machine -> List.of(
+                        machine.path("id").asText(),
+                        machine.path("type").asText(""),
+                        machine.path("state").asText().toLowerCase(Locale.ROOT),
+                        machine.path("agentId").asText(""),
+                        machine.path("providerId").asText(""),
+                        machine.path("pricePerHour").asText(""),
+                        machine.path("since").asText(""),
+                        machine.path("keptBy").valueStream().map(JsonNode::asText).collect(Collectors.joining("; "))))
+                .toList();
+        report.table(
+                List.of("MACHINE", "TYPE", "STATE", "AGENT", "PROVIDER ID", "PRICE/H", "REQUESTED", "KEPT BY"), rows);
+        fleet.pool(id)
+                .filter(this::canBeAbandoned)
+                .ifPresent(any -> report.afterRemoval("Check at the provider that none of its machines is left."));
+    }
+
+    @Override
+    public Optional<ObjectNode> output(Turn turn, String command, String id) {
+        return command.equals("describe") ? Optional.of(JsonText.object().set("machines", machines(id))) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Response> costs(Turn turn, Call call) {
+        return Optional.of(new PoolRoutes(fleet).costs(call));
+    }
+
+    private JsonNode machines(String id) {
+        return new PoolRoutes(fleet).machines(Optional.of(id)).path("machines");
+    }
+
+    private boolean canBeAbandoned(Pool pool) {
+        return !pool.active()
+                && (fleet.watch(pool).health().listFailed()
+                        || (fleet.machines(pool).isEmpty() && !fleet.unknown(pool).isEmpty()));
     }
 
     @Override
@@ -152,11 +199,7 @@ record PoolKind(
         var pool = fleet.pool(change.id()).orElseThrow();
         boolean neverWorked = !pool.reached() && fleet.rentals(pool).isEmpty();
         // Without this, a pool whose account was closed could never be removed.
-        boolean abandoned = change.force()
-                && !pool.active()
-                && (fleet.watch(pool).health().listFailed()
-                        || (fleet.machines(pool).isEmpty()
-                                && !fleet.unknown(pool).isEmpty()));
+        boolean abandoned = change.force() && canBeAbandoned(pool);
         if (neverWorked || abandoned) {
             fleet.forget(pool);
         } else if (change.purge() || pool.active()) {

@@ -1,5 +1,6 @@
 package io.moorage.pools;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.pools.fleet.Fleet;
@@ -10,6 +11,7 @@ import io.moorage.workload.json.JsonText;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
 
 /** Serves the lists of machines and costs. */
@@ -24,14 +26,15 @@ record PoolRoutes(Fleet fleet) {
         if (!Set.of("GET", "HEAD").contains(call.method())) {
             return Answer.message(405, "Use GET.");
         }
-        return call.resource().equals("machines") ? machines(call) : costs(call);
+        return call.resource().equals("machines") ? Answer.json(200, machines(call.parameter("pool"))) : costs(call);
     }
 
-    private Response machines(Call call) {
+    /** Lists the machines of one pool, or of all. */
+    ObjectNode machines(Optional<String> poolId) {
         var json = JsonText.object();
         var list = json.putArray("machines");
         var pools = fleet.pools().stream()
-                .filter(pool -> call.parameter("pool").map(pool.id()::equals).orElse(true))
+                .filter(pool -> poolId.map(pool.id()::equals).orElse(true))
                 .toList();
         var bootSeconds = json.putObject("bootSeconds");
         pools.forEach(pool -> pool.boot().ifPresent(boot -> bootSeconds.put(pool.id(), boot.toMillis() / 1000.0)));
@@ -66,10 +69,10 @@ record PoolRoutes(Fleet fleet) {
                             .putArray("keptBy");
                     agent.ifPresent(known -> known.keptBy().forEach(keptBy::add));
                 });
-        return Answer.json(200, json);
+        return json;
     }
 
-    private Response costs(Call call) {
+    Response costs(Call call) {
         Instant from;
         Instant to;
         try {
@@ -86,6 +89,7 @@ record PoolRoutes(Fleet fleet) {
         fleet.costs()
                 .rows(from, to)
                 .forEach(row -> list.addObject()
+                        .put("workload", row.pool())
                         .put("pool", row.pool())
                         .put("provider", row.provider().orElse(null))
                         .put("role", row.role().orElse(null))

@@ -17,7 +17,6 @@ import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.WorkloadReport;
-import io.moorage.cli.workload.service.Services;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +73,8 @@ public final class ExplainVerb extends AskingVerb {
     private void explain(Offering offering, PlacementPrinter printer) {
         var resolver = new WorkloadResolver(offering.master());
         Consumer<FailedException> warning = failed -> warn(failed.what() + " " + failed.why());
-        var workloads = resolver.reports(KindClient.all(offering.master(), warning), id, warning).stream()
+        var served = KindClient.all(offering.master(), warning);
+        var workloads = resolver.reports(served, id, warning).stream()
                 .filter(found -> kind.isEmpty() || meant(found.client().plugin()) || meant(found.kind()))
                 .toList();
         List<WaitingWork> works =
@@ -90,12 +90,19 @@ public final class ExplainVerb extends AskingVerb {
             return;
         }
         requireOne(workloads, works, frameworks, role);
-        // An app has a fuller explanation than its waiting work.
-        if (!works.isEmpty() && !works.getFirst().plugin().equals(Services.KIND)) {
-            work(
-                    printer,
-                    works.getFirst(),
-                    resolver.bundled(works.getFirst().plugin()).isPresent());
+        // A task's work is that of its workload, which has a fuller explanation.
+        var owner = works.stream()
+                .flatMap(work -> served.stream()
+                        .filter(one -> one.plugin().equals(work.plugin()))
+                        .flatMap(one -> one.find(work.json().path("id").asText()).stream()))
+                .filter(WorkloadReport::replacesTasks)
+                .findFirst();
+        if (owner.isPresent()) {
+            owner.get().explain(this, printer);
+            return;
+        }
+        if (!works.isEmpty()) {
+            work(printer, works.getFirst());
             return;
         }
         if (frameworks.isEmpty() && role.isEmpty()) {
@@ -142,14 +149,10 @@ public final class ExplainVerb extends AskingVerb {
         }
     }
 
-    /** The bundled plugins serve the kind of their own name. */
-    private void work(PlacementPrinter printer, WaitingWork work, boolean bundled) {
+    private void work(PlacementPrinter printer, WaitingWork work) {
         var json = Json.object().put("id", id);
         json.set("work", work.json());
         say("%s (plugin %s): %s".formatted(id, work.plugin(), Words.count(work.waiting(), "task") + " waiting"));
-        if (bundled) {
-            printer.causes(work.plugin(), id, json);
-        }
         printer.placement(work, json);
         answer(json);
     }

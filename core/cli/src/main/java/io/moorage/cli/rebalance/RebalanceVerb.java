@@ -2,6 +2,7 @@ package io.moorage.cli.rebalance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -10,6 +11,8 @@ import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.workload.kind.KindClient;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,6 +53,8 @@ public final class RebalanceVerb extends AskingVerb {
     @Option(names = "--cancel", description = "start no further moves")
     private boolean cancel;
 
+    private String kind = "";
+
     public RebalanceVerb(Surroundings surroundings) {
         super(surroundings);
     }
@@ -61,12 +66,12 @@ public final class RebalanceVerb extends AskingVerb {
                     "Invalid flags for 'moor rebalance'.", "--cancel has no dry run.", "Use only one of them.");
         }
         var client = master();
+        kind = movingKind(client);
         if (cancel) {
             answer(require(client.delete(path(false))));
             say("No further instances will move. Moves in progress will finish.");
             return ExitCode.OK;
         }
-        require(client.get(path(false)));
         var before = read(client, true);
         var plan = before.path("plan");
         print(plan);
@@ -112,7 +117,7 @@ public final class RebalanceVerb extends AskingVerb {
             if (printed.add(move)) {
                 say("Moving an instance of '%s' from %s to %s."
                         .formatted(
-                                move.path("service").asText(),
+                                move.path("workload").asText(),
                                 move.path("host").asText(),
                                 move.path("to").asText()));
             }
@@ -121,7 +126,7 @@ public final class RebalanceVerb extends AskingVerb {
             if (printed.add(failure)) {
                 warn("The last move of '%s' failed. %s"
                         .formatted(
-                                failure.path("service").asText(),
+                                failure.path("workload").asText(),
                                 failure.path("message").asText()));
             }
         }
@@ -133,7 +138,7 @@ public final class RebalanceVerb extends AskingVerb {
                 .toList();
         var table = new Table("SERVICE", "FROM", "TO", "REASON");
         rows.forEach(row -> table.row(
-                row.path("service").asText(),
+                row.path("workload").asText(),
                 row.path("host").asText(),
                 row.path("to").asText("(stays)"),
                 row.path("message").asText()));
@@ -160,12 +165,30 @@ public final class RebalanceVerb extends AskingVerb {
                 "Run 'moor doctor', and retry. Moves that have started continue.");
     }
 
+    /** Returns the first kind that moves tasks, and fails if it rejects the request. */
+    private String movingKind(MasterClient client) {
+        for (var served : KindClient.all(client, loading -> {
+            throw loading;
+        })) {
+            var answer = client.get(path(served.name(), false));
+            if (answer.status() != HttpURLConnection.HTTP_NOT_IMPLEMENTED
+                    && !answer.reason().startsWith("'view' must be")) {
+                require(answer);
+                return served.name();
+            }
+        }
+        throw FailedException.refused(
+                FAILURE, "No plugin that you may use moves tasks.", "Check the plugins with 'moor plugin list'.");
+    }
+
     private String path(boolean withPlan) {
-        var query = Stream.concat(
-                        ids.stream().map(id -> "id=" + MasterClient.query(id)),
-                        withPlan ? Stream.of("plan=true") : Stream.empty())
-                .collect(Collectors.joining("&"));
-        return "/v2/rebalance" + (query.isEmpty() ? "" : "?" + query);
+        return path(kind, withPlan);
+    }
+
+    private String path(String name, boolean withPlan) {
+        return MasterClient.path(SchedulerDescription.WORKLOADS_PATH, name) + "?view=rebalance"
+                + ids.stream().map(id -> "&id=" + MasterClient.query(id)).collect(Collectors.joining())
+                + (withPlan ? "&plan=true" : "");
     }
 
     private static JsonNode require(Answer response) {

@@ -25,7 +25,7 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
     /** Returns the target's current tasks, and points to a recent failure of a service that they would hide. */
     List<Sandbox> current(Instant now) {
         var shown = target.sandboxes();
-        if (target.plugin().equals("service")) {
+        if (target.replacesTasks()) {
             history().lastExit().stream()
                     .limit(1)
                     .filter(run -> run.failed()
@@ -49,7 +49,7 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
             found = history.with("running", true).latest(1).stream()
                     .flatMap(own -> before(own).stream())
                     .toList();
-        } else if (target.plugin().equals("service")) {
+        } else if (target.replacesTasks()) {
             found = history.lastExit();
         } else {
             var shown = target.sandboxes();

@@ -131,7 +131,7 @@ public final class LogsVerb extends AskingVerb {
         var sandboxes =
                 previous ? selection.previous() : from.map(selection::since).orElseGet(() -> selection.current(now()));
         var printer = new LogPrinter(
-                this, terminal, sandboxes.size() > 1, workload.target().plugin().equals("service"), timestamps);
+                this, terminal, sandboxes.size() > 1, workload.target().replacesTasks(), timestamps);
         if (watch.isEmpty()) {
             printInOrder(sandboxes, printer);
             return ExitCode.OK;

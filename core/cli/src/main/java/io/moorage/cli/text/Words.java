@@ -1,37 +1,22 @@
 package io.moorage.cli.text;
 
 import io.moorage.workload.format.Units;
+import io.moorage.workload.kind.ReportText;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Times and amounts as a person says them. */
 public final class Words {
-    private static final long MINUTES_AS_SECONDS_MAX = 120;
-    private static final long HOURS_AS_MINUTES_MAX = 120;
-    private static final long DAYS_AS_HOURS_MAX = 48;
-    private static final double MIB_PER_GIB = 1024;
-
     private Words() {}
 
     /** "3.2 s", "5 min", "3 h", "4 d". */
     public static String duration(Duration duration) {
-        double seconds = duration.toMillis() / 1000.0;
-        if (seconds < 10) {
-            return String.format(Locale.ROOT, "%.1f s", seconds);
-        }
-        if (seconds < MINUTES_AS_SECONDS_MAX) {
-            return Math.round(seconds) + " s";
-        }
-        if (duration.toMinutes() < HOURS_AS_MINUTES_MAX) {
-            return duration.toMinutes() + " min";
-        }
-        return duration.toHours() < DAYS_AS_HOURS_MAX ? duration.toHours() + " h" : duration.toDays() + " d";
+        return ReportText.duration(duration);
     }
 
     /** Reads a duration as definitions spell it, such as "90s", "1.5h" or "1h30m"; empty if it is invalid. */
@@ -63,18 +48,17 @@ public final class Words {
 
     /** A number without digits that say nothing: 2, 0.25. */
     public static String number(double value) {
-        String text = String.format(Locale.ROOT, "%.3f", value);
-        return text.contains(".") ? text.replaceAll("0+$", "").replaceAll("\\.$", "") : text;
+        return ReportText.number(value);
     }
 
     /** "512 MB", "2.5 GB"; a MB has 2^20 bytes, as in Mesos. */
     public static String mebibytes(double mib) {
-        return mib >= MIB_PER_GIB * 2 ? number(Math.round(mib / MIB_PER_GIB * 10) / 10.0) + " GB" : number(mib) + " MB";
+        return ReportText.mebibytes(mib);
     }
 
     /** "1 instance", "2 instances". */
     public static String count(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
+        return ReportText.count(count, noun);
     }
 
     /** Returns amounts as the flags take them: "cpus=2,mem=512". */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.workload.kind.KindClient;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -18,20 +19,19 @@ record MachineCosts(List<JsonNode> rows) {
     /** Where a spreadsheet would find a formula. In many locales a cell also starts after a semicolon. */
     private static final Pattern FORMULA = Pattern.compile("(^|;)(?=[\\p{Z}\"]*[-=+@＝＋－＠])");
 
-    /** Returns whether the cluster has node pools and the caller may see them. */
-    static boolean visible(MasterClient master) {
-        return Json.elements(master.get("/moorage/v1/workloads").json().path("kinds")).stream()
-                .anyMatch(kind -> kind.path("name").asText().equals("pool"));
-    }
-
     /** Reads the costs in the period of a usage report. Unless it is empty, {@code role} selects a role and its sub-roles. */
     static MachineCosts read(MasterClient master, JsonNode report, String role) {
-        var response = master.get("/moorage/v1/pools/costs?from=%s&to=%s"
-                        .formatted(
-                                MasterClient.query(report.path("from").asText()),
-                                MasterClient.query(report.path("to").asText())))
-                .orFail("Cannot read the cost of rented machines.", "Check the plugins with 'moor plugin list'.");
-        return new MachineCosts(Json.elements(response.json().path("rows")).stream()
+        var view = "costs&from=%s&to=%s"
+                .formatted(
+                        MasterClient.query(report.path("from").asText()),
+                        MasterClient.query(report.path("to").asText()));
+        return new MachineCosts(KindClient.all(master, loading -> {}).stream()
+                .map(kind -> kind.view("", view))
+                // A plugin from an earlier release has no such view.
+                .filter(answer -> !answer.invalid())
+                .map(answer -> answer.orFail(
+                        "Cannot read the cost of rented machines.", "Check the plugins with 'moor plugin list'."))
+                .flatMap(answer -> answer.json().path("rows").valueStream())
                 .filter(row -> role.isEmpty() || (row.path("role").asText("") + "/").startsWith(role + "/"))
                 .toList());
     }
@@ -44,7 +44,7 @@ record MachineCosts(List<JsonNode> rows) {
         var table = new Table("POOL", "ROLE", "MACHINE-H", "COST", "PROVIDER");
         for (var row : rows) {
             table.row(
-                    row.path("pool").asText(),
+                    row.path("workload").asText(),
                     row.path("role").asText("(unused)"),
                     UsageTables.decimal(row.path("machineHours").asDouble(), 3),
                     UsageTables.decimal(row.path("cost").asDouble(), 4),
@@ -71,7 +71,7 @@ record MachineCosts(List<JsonNode> rows) {
                 rows.stream()
                         .map(row -> String.join(
                                 ",",
-                                quoted(row.path("pool").asText()),
+                                quoted(row.path("workload").asText()),
                                 quoted(row.path("role").asText("")),
                                 UsageTables.decimal(row.path("machineHours").asDouble(), 6),
                                 UsageTables.decimal(row.path("cost").asDouble(), 6))));

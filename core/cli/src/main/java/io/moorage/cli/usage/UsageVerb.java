@@ -106,7 +106,7 @@ public final class UsageVerb extends UsageQueryVerb {
     /** Returns the costs that go with a report. The report is still useful if the pools plugin is down. */
     private MachineCosts costsBeside(MasterClient master, JsonNode report) {
         try {
-            return (view == View.workloads || view == View.roles) && !selectsWorkload() && MachineCosts.visible(master)
+            return (view == View.workloads || view == View.roles) && !selectsWorkload()
                     ? MachineCosts.read(master, report, role())
                     : MachineCosts.NONE;
         } catch (FailedException failed) {

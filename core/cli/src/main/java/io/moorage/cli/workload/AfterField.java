@@ -1,16 +1,19 @@
 package io.moorage.cli.workload;
 
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.Prerequisites;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.WorkloadReport;
+import io.moorage.workload.format.bundled.BundledFields;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -18,9 +21,6 @@ import java.util.stream.Stream;
  * are taken out of the definition, and the CLI waits for those workloads.
  */
 final class AfterField {
-    /** The kinds whose frameworks handle references to their own workloads. */
-    private static final Set<String> ORDERED_KINDS = Set.of("service", "job");
-
     /** What must be ready or have succeeded before a definition is submitted: definitions of this command, and existing workloads. */
     record Waits(List<Definition> siblings, List<WorkloadReport> existing) {
         static final Waits NONE = new Waits(List.of(), List.of());
@@ -56,8 +56,8 @@ final class AfterField {
             var siblings = prerequisites.find(definition, reference);
             var existing = siblings.isEmpty() ? existing(definition, reference) : List.<WorkloadReport>of();
             var kinds = Stream.concat(
-                            siblings.stream().map(sibling -> route(sibling.kindName())),
-                            existing.stream().map(report -> route(report.kind())))
+                            siblings.stream().map(sibling -> sibling.kindName()),
+                            existing.stream().map(report -> report.definedAs()))
                     .distinct()
                     .toList();
             if (kinds.size() > 1) {
@@ -67,13 +67,15 @@ final class AfterField {
                                 .formatted(reference, String.join(" and ", kinds)),
                         "Write it as '%s:%s'.".formatted(kinds.getFirst(), reference));
             }
+            // Services and jobs are ordered by their own frameworks.
             boolean own = kinds.equals(List.of(definition.kindName()))
-                    && ORDERED_KINDS.contains(definition.json().path("kind").asText());
+                    && (definition.has(Definition.Trait.PATH_ID)
+                            || definition.json().path("kind").asText().equals("job"));
             if (own || kinds.isEmpty()) {
                 kept.add(own ? reference.substring(reference.indexOf(':') + 1) : reference);
             }
             // Services that are submitted separately do not share a deployment, which would order them.
-            if (!own || definition.kindName().equals("service")) {
+            if (!own || definition.has(Definition.Trait.PATH_ID)) {
                 waits.siblings().addAll(siblings);
                 waits.existing().addAll(own ? List.of() : existing);
             }
@@ -90,30 +92,31 @@ final class AfterField {
         int colon = reference.indexOf(':');
         var prefix = reference.substring(0, Math.max(0, colon));
         var id = reference.substring(colon + 1);
-        var found = KindClient.all(master, loading -> {
-                    throw loading;
-                })
-                .stream()
-                .filter(kind -> prefix.isEmpty() || route(kind.name()).equals(route(prefix)))
-                .flatMap(kind -> (route(kind.name()).equals("service")
-                                        && definition.kindName().equals("service")
-                                ? Prerequisites.servicePaths(definition, id)
-                                : List.of(id))
-                        .stream().flatMap(path -> kind.find(path).stream()))
-                .filter(report -> !route(report.kind()).equals(definition.kindName())
-                        || !report.id().equals(definition.id()))
+        var wanted = prefix.isEmpty() ? "" : BundledFields.route(Json.object().put("kind", prefix));
+        var kinds = KindClient.all(master, loading -> {
+            throw loading;
+        });
+        // A plugin may report the workloads of a definition under another of its kinds.
+        Function<String, List<KindClient>> ofPlugin = name -> kinds.stream()
+                .filter(kind -> kinds.stream()
+                        .anyMatch(named -> named.name().equals(name) && named.plugin().equals(kind.plugin())))
                 .toList();
+        var relative = definition.has(Definition.Trait.PATH_ID)
+                ? ofPlugin.apply(definition.kindName())
+                : List.<KindClient>of();
+        var found = (prefix.isEmpty() ? kinds : ofPlugin.apply(wanted))
+                .stream()
+                        .flatMap(kind -> (relative.contains(kind) ? Prerequisites.servicePaths(definition, id) : List.of(id))
+                                .stream().flatMap(path -> kind.find(path).stream()))
+                        .filter(report -> prefix.isEmpty()
+                                || report.kind().equals(wanted)
+                                || report.definedAs().equals(wanted))
+                        .filter(report -> !report.definedAs().equals(definition.kindName())
+                                || !report.id().equals(definition.id()))
+                        .toList();
         var own = found.stream()
-                .filter(report -> route(report.kind()).equals(definition.kindName()))
+                .filter(report -> report.definedAs().equals(definition.kindName()))
                 .toList();
         return own.isEmpty() ? found : own;
-    }
-
-    private static String route(String kind) {
-        return switch (kind) {
-            case "pod" -> "service";
-            case "job", "workflow" -> "batch";
-            default -> kind;
-        };
     }
 }

@@ -15,8 +15,6 @@ import io.moorage.cli.workload.definition.YamlWriter;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.kind.WorkloadReport;
-import io.moorage.cli.workload.service.Deployable;
-import io.moorage.cli.workload.service.Pod;
 import io.moorage.protocol.api.HistoryApi;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -43,7 +41,7 @@ public final class DescribeVerb extends AskingVerb {
         var agents = new Agents(master);
         Optional<Workload> workload;
         try {
-            workload = resolver.findIfPresent(id, report -> true);
+            workload = resolver.findIfPresent(id);
         } catch (FailedException failed) {
             // A full agent ID is unambiguous even while a plugin cannot list its workloads.
             if (!agents.matching(id).contains(id)) {
@@ -55,7 +53,7 @@ public final class DescribeVerb extends AskingVerb {
             workload = resolver.findPast(id);
         }
         if (workload.isPresent()) {
-            NodePool.orOther(workload.get()).describe(this);
+            workload.get().describe(this);
             printFailure(workload.get());
             if (!json()) {
                 VolumeNotes.ofWorkload(
@@ -87,7 +85,7 @@ public final class DescribeVerb extends AskingVerb {
         }
         var found = master().get(MasterClient.path(
                                 SchedulerDescription.WORKLOADS_PATH,
-                                workload.kind().replaceFirst("^pod$", "service"),
+                                workload.kind(),
                                 workload.id())
                         + "?view=definition")
                 .json();
@@ -97,11 +95,11 @@ public final class DescribeVerb extends AskingVerb {
         }
     }
 
-    /** Apps and tasks print their own. Finite work shows its last failure, and others only one that is their last exit. */
+    /** Tasks and rollouts print their own. Finite work shows its last failure, and others only one that is their last exit. */
     private void printFailure(Workload workload) {
         if (json()
                 || workload instanceof SingleTask
-                || (workload instanceof Deployable && !(workload instanceof Pod))) {
+                || (workload.exists() && workload.replacesTasks())) {
             return;
         }
         var history = new PastTasks(master())

@@ -11,6 +11,7 @@ import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.protocol.json.RecordWriter;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -75,12 +76,21 @@ record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask
                     "See how it ended with 'moor describe %s', or list the running tasks with 'moor ps --tasks'."
                             .formatted(id()));
         }
-        var resolver = new WorkloadResolver(master);
-        return KindClient.all(master, loading -> {}).stream()
-                .filter(kind -> kind.frameworkId().equals(task.frameworkId())
-                        && resolver.bundled(kind.name()).isEmpty()
-                        && !kind.plugin().equals("service"))
-                .anyMatch(kind -> kind.replace(verb, id(), force));
+        // Most kinds begin a task's ID with that of its workload, which spares requests.
+        var owner = KindClient.all(master, loading -> {}).stream()
+                .filter(kind -> kind.frameworkId().equals(task.frameworkId()))
+                .flatMap(kind -> kind.list().stream())
+                .sorted(Comparator.comparing(workload ->
+                        !id().startsWith(workload.id().replaceFirst("^/", "").replace('/', '_'))))
+                .flatMap(workload -> workload.client().find(workload.id()).stream())
+                .filter(workload -> workload.json().path("tasks").findValuesAsText("id").contains(id()))
+                .findFirst();
+        owner.ifPresent(workload -> {
+            verb.answer(workload.client().replace(workload.id(), id(), force));
+            verb.say("%s %s. %s starts another task if it still needs one."
+                    .formatted(force ? "Killing" : "Draining", id(), workload.label()));
+        });
+        return owner.isPresent();
     }
 
     @Override
@@ -92,12 +102,12 @@ record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask
                 cannot("kill"),
                 "The task belongs to framework '%s' and can only be killed by that framework's scheduler."
                         .formatted(task.framework()),
-                "Use 'moor kill ID' for a cron job or pod, or 'moor batch cancel ID' for a batch job.");
+                "If it belongs to a workload, run 'moor kill' with the workload's ID.");
     }
 
     @Override
     public FailedException unsupported(String command) {
         return FailedException.refused(
-                cannot(command), "Expected an app, but found %s.".formatted(label()), "List the apps with 'moor ps'.");
+                cannot(command), "Expected a workload, but found %s.".formatted(label()), "List the workloads with 'moor ps'.");
     }
 }

@@ -13,12 +13,9 @@ record HostWarnings(MasterClient master) {
     private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
     private static final Pattern NETWORK = Pattern.compile(ADDRESS + "(/(3[0-2]|[12]?\\d))?");
 
-    List<String> of(String kind, JsonNode definition) {
-        return switch (kind) {
-            case "pool" -> localProvider(definition);
-            case "engine" -> allowedNetworks(definition);
-            default -> List.of();
-        };
+    List<String> of(JsonNode definition) {
+        return Stream.concat(localProvider(definition).stream(), allowedNetworks(definition).stream())
+                .toList();
     }
 
     private List<String> localProvider(JsonNode pool) {

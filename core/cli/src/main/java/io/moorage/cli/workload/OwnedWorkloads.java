@@ -74,7 +74,8 @@ record OwnedWorkloads(AskingVerb verb, String source) {
         // The master may know an ID in another spelling.
         submissions.forEach(Submission::validate);
         var kept = submissions.stream()
-                .map(run -> ((NativeRun) run).reference())
+                .map(NativeRun.class::cast)
+                .map(run -> key(run.kind(), run.id()))
                 .collect(Collectors.toCollection(HashSet::new));
         var obsolete = new ArrayList<Owned>();
         for (var kind : KindClient.all(verb.master(), loading -> {
@@ -87,11 +88,16 @@ record OwnedWorkloads(AskingVerb verb, String source) {
                         "Cannot list the workloads of kind '%s'.".formatted(kind.name()),
                         "Fix the error above and retry.");
                 Json.texts(answer.json().path("ids")).stream()
-                        .filter(id -> kept.add(kind.name().equals("pod") ? "service:" + id : kind.reference(id)))
+                        .filter(id -> kept.add(key(kind, id)))
                         .forEach(id -> obsolete.add(new Owned(kind, id)));
             }
         }
         return obsolete;
+    }
+
+    /** The kinds of a plugin share their paths, because it may report a definition of one kind under another. */
+    private static String key(KindClient kind, String id) {
+        return id.startsWith("/") ? kind.plugin() + id : kind.reference(id);
     }
 
     JsonNode preview(Owned owned) {
@@ -123,9 +129,6 @@ record OwnedWorkloads(AskingVerb verb, String source) {
     private void remove(Owned owned) {
         var master = verb.master();
         var answer = owned.kind().delete(owned.id());
-        if (answer.notFound() && owned.kind().name().equals("service")) {
-            answer = KindClient.named(master, "pod").delete(owned.id());
-        }
         if (!answer.notFound()) {
             answer.orFail("Cannot prune '%s'.".formatted(owned.label()), "Fix the error above and retry.");
         }

@@ -33,6 +33,12 @@ record PastWorkload(String id, PastTasks history, List<TaskRun> latest) implemen
         return latest.getFirst().workload().kind();
     }
 
+    /** Only such workloads have a path as their ID. */
+    @Override
+    public boolean replacesTasks() {
+        return latest.getFirst().workload().id().startsWith("/");
+    }
+
     @Override
     public boolean exists() {
         return false;

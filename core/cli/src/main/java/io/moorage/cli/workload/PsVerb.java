@@ -1,6 +1,7 @@
 package io.moorage.cli.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
@@ -9,19 +10,16 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.tasks.client.PlacedTask;
-import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Listing;
 import io.moorage.cli.workload.kind.WorkloadReport;
-import io.moorage.cli.workload.service.Services;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,7 +65,7 @@ public final class PsVerb extends AskingVerb {
         var master = master();
         if (kind.isPresent()) {
             var workloads = KindClient.named(master, kind.get()).list();
-            Listing.print(this, WorkloadReport.listings(workloads), "No workloads of this kind exist.");
+            Listing.print(this, WorkloadReport.listings(workloads, now()), "No workloads of this kind exist.");
         } else if (tasks) {
             tasks(master);
         } else {
@@ -77,21 +75,24 @@ public final class PsVerb extends AskingVerb {
     }
 
     private void all(MasterClient master) {
-        var resolver = new WorkloadResolver(master);
-        Consumer<FailedException> warning = failed -> warn(failed.what() + " " + failed.why());
-        var reports = resolver.listReports(KindClient.all(master, loading -> {}), warning);
-        // The caller may have access to nothing but a plugin's kind.
-        Consumer<FailedException> onFailure = failed -> {
-            if (reports.isEmpty()) {
-                throw failed;
+        var failures = new ArrayList<FailedException>();
+        var outputs = new ArrayList<Listing>();
+        var reports = new ArrayList<WorkloadReport>();
+        for (var served : KindClient.all(master, failures::add)) {
+            try {
+                ownOutput(served, "ps")
+                        .ifPresentOrElse(
+                                own -> outputs.addAll(Listing.ofOutput(own)), () -> reports.addAll(served.list()));
+            } catch (FailedException failed) {
+                failures.add(failed);
             }
-            warning.accept(failed);
-        };
-        var listings = new ArrayList<Listing>();
-        for (var bundled : resolver.bundled()) {
-            listings.add(bundled.list(now(), onFailure));
         }
-        listings.addAll(WorkloadReport.listings(reports));
+        var listings = new ArrayList<>(outputs);
+        listings.addAll(WorkloadReport.listings(reports, now()));
+        if (!failures.isEmpty() && listings.stream().allMatch(listing -> listing.rows().isEmpty())) {
+            throw failures.getFirst();
+        }
+        failures.forEach(failed -> warn(failed.what() + " " + failed.why()));
         Listing.print(this, listings, "Nothing is running. Start a service or batch job with 'moor run FILE'.");
         var reasons = json() ? List.<String>of() : Causes.ofWorkloads(master, "", REASONS_MAX);
         if (!reasons.isEmpty()) {
@@ -99,14 +100,29 @@ public final class PsVerb extends AskingVerb {
         }
     }
 
+    private Optional<ObjectNode> ownOutput(KindClient served, String command) {
+        return json() ? served.output(command, "") : Optional.empty();
+    }
+
     private void tasks(MasterClient master) {
-        var ofApps = new Services(master).tasks();
-        var appTable = new Table("TASK", "APP", "STATE", "HEALTH", "HOST", "PORTS", "STARTED");
-        for (var task : ofApps) {
+        var listed = ListedTask.all(
+                KindClient.all(master, loading -> {}), failed -> warn(failed.what() + " " + failed.why()));
+        var table = new Table("TASK", "WORKLOAD", "STATE", "HEALTH", "HOST", "PORTS", "STARTED");
+        for (var one : listed) {
+            var task = one.task();
             var started = ago(task.json().path("startedAt"));
-            appTable.row(task.name(), task.appId(), task.state(), task.health(), task.host(), task.ports(), started);
+            table.row(task.name(), one.workload(), task.state(), task.health(), task.host(), task.ports(), started);
         }
-        var known = ofApps.stream().map(Task::id).collect(Collectors.toSet());
+        var rows = listed.stream()
+                .map(ListedTask::client)
+                .distinct()
+                .flatMap(served -> ownOutput(served, "tasks")
+                        .map(own -> own.path("tasks").valueStream())
+                        .orElseGet(() -> listed.stream()
+                                .filter(one -> one.client().equals(served))
+                                .map(one -> one.task().json())))
+                .toList();
+        var known = listed.stream().map(ListedTask::id).collect(Collectors.toSet());
         var others = new ArrayList<JsonNode>();
         var otherTable = new Table("TASK", "FRAMEWORK", "STATE", "HOST", "SINCE", "EXECUTOR");
         var live = PlacedTask.live(master).stream()
@@ -128,7 +144,9 @@ public final class PsVerb extends AskingVerb {
                     Words.relative(since, now()),
                     task.executorId());
         }
-        var apps = new Listing("tasks", ofApps.stream().map(Task::json).toList(), appTable);
-        Listing.print(this, List.of(apps, new Listing("otherTasks", others, otherTable)), "No tasks are running.");
+        Listing.print(
+                this,
+                List.of(new Listing("tasks", rows, table), new Listing("otherTasks", others, otherTable)),
+                "No tasks are running.");
     }
 }

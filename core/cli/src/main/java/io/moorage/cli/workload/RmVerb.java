@@ -1,15 +1,14 @@
 package io.moorage.cli.workload;
 
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.volumes.named.OwnVolumesPurge;
 import io.moorage.cli.volumes.named.VolumeNotes;
+import io.moorage.cli.workload.importers.ServiceGroup;
 import io.moorage.cli.workload.kind.WorkloadReport;
-import io.moorage.cli.workload.service.ServiceGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -49,22 +48,7 @@ public final class RmVerb extends AskingVerb implements LossConfirmation.Flag {
     @Override
     protected ExitCode run() throws InterruptedException {
         var resolver = new WorkloadResolver(master());
-        var found = resolver.findIfPresent(
-                id, report -> true, () -> ServiceGroup.find(master(), id).isPresent());
-        var engine = found.filter(workload -> workload.kind().equals("engine"))
-                .filter(WorkloadReport.class::isInstance)
-                .map(WorkloadReport.class::cast);
-        if (force && found.isPresent() && engine.isEmpty()) {
-            if (!(NodePool.orOther(found.get()) instanceof NodePool pool)) {
-                throw FailedException.usage(
-                        "Cannot remove '%s'.".formatted(id),
-                        "--force applies only to engines and node pools.",
-                        "Leave it out.");
-            }
-            if (pool.abandon(this)) {
-                return ExitCode.OK;
-            }
-        }
+        var found = resolver.findIfPresent(id, () -> ServiceGroup.find(master(), id).isPresent());
         var volumes = new VolumeCommands(this, master());
         if (found.isEmpty() && purge && volumes.hasKept(id)) {
             volumes.destroy(id);
@@ -72,16 +56,12 @@ public final class RmVerb extends AskingVerb implements LossConfirmation.Flag {
         }
         if (found.isPresent()) {
             var workload = found.get();
-            var own = purge
+            var own = (purge && workload instanceof WorkloadReport report && report.json().has("ownsVolumes"))
                     ? OwnVolumesPurge.ofWorkload(this, master(), workload.kind(), workload.id())
                     : OwnVolumesPurge.none(this, master());
             var named = VolumeNotes.ofWorkload(this, master(), workload.plugin(), workload.kind(), workload.id());
             own.confirm(id);
-            if (engine.isPresent()) {
-                engine.get().remove(this, purge, detach, force);
-            } else {
-                workload.remove(this, purge, detach);
-            }
+            workload.remove(this, purge, detach, force);
             own.run();
             own.others(named).reportKept();
             return ExitCode.OK;
@@ -89,7 +69,7 @@ public final class RmVerb extends AskingVerb implements LossConfirmation.Flag {
         var group = ServiceGroup.find(master(), id);
         var own = !purge
                 ? OwnVolumesPurge.none(this, master())
-                : group.map(known -> OwnVolumesPurge.ofServices(this, master(), known.memberIds()))
+                : group.map(known -> known.ownVolumes(this))
                         .orElseGet(() -> OwnVolumesPurge.ofRemoved(this, master(), id));
         if (group.isEmpty() && own.volumes().isEmpty()) {
             throw resolver.unknown(id);

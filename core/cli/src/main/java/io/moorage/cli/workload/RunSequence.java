@@ -6,19 +6,17 @@ import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.importers.JobImporter;
+import io.moorage.cli.workload.importers.JointDeployment;
 import io.moorage.cli.workload.importers.OlderKind;
-import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.FiniteWork;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.KindRun;
 import io.moorage.cli.workload.kind.NativeRun;
 import io.moorage.cli.workload.kind.ReportFollower;
-import io.moorage.cli.workload.kind.RunHooks;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
-import io.moorage.cli.workload.service.JointDeployment;
-import io.moorage.cli.workload.service.Pod;
+import io.moorage.cli.workload.kind.WorkloadReport;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -97,23 +95,14 @@ final class RunSequence {
 
     private static Submission submission(MasterClient master, RunRequest request) {
         var definition = request.definition();
-        var bundled = new WorkloadResolver(master).bundled(definition.kindName());
         if (OlderKind.of(definition).isEmpty()) {
             var client = KindClient.named(master, definition.kindName());
-            return new NativeRun(
-                    client,
-                    request,
-                    bundled.map(kind -> kind.outcome(request)).orElseGet(() -> new FiniteWork(client, request)));
+            return new NativeRun(client, request, new FiniteWork(client, request));
         }
-        var job = JobImporter.submission(master, request);
-        if (job.isPresent()) {
-            return job.get();
+        if (definition.notation() == OlderKind.SERVICE) {
+            return JointDeployment.submission(master, request);
         }
-        var hooks = bundled.map(BundledKind::runHooks).orElse(RunHooks.NONE);
-        return bundled.map(kind -> kind.submission(request))
-                .orElseGet(() -> definition.kindName().equals("pod")
-                        ? Pod.submission(master, request)
-                        : new KindRun(master, request, hooks));
+        return JobImporter.submission(master, request).orElseGet(() -> new KindRun(master, request));
     }
 
     List<Submission> submissions() {
@@ -150,7 +139,8 @@ final class RunSequence {
     }
 
     private void awaitStart(Definition service) throws InterruptedException {
-        var kind = KindClient.named(verb.master(), service.json().has("containers") ? "pod" : "service");
+        var defining = KindClient.named(verb.master(), service.kindName());
+        var kind = defining.findDefined(service.id()).map(WorkloadReport::client).orElse(defining);
         ReportFollower.awaitReady(
                 verb,
                 kind,

@@ -210,7 +210,7 @@ public final class RunVerb extends AskingVerb {
         master().get("/health"); // Without any master, the command fails at once.
         outage().bridge(() -> {
             definitions.forEach(definition -> new HostWarnings(master())
-                    .of(definition.kindName(), definition.json())
+                    .of(definition.json())
                     .forEach(this::warn));
             return true;
         });

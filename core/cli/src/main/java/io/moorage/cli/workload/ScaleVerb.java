@@ -5,7 +5,6 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.kind.ChangeOptions;
-import io.moorage.cli.workload.kind.WorkloadReport;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +44,7 @@ public final class ScaleVerb extends AskingVerb {
                     "The instance count cannot be negative.",
                     "Specify 0 or more.");
         }
-        new WorkloadResolver(master()).find(id, WorkloadReport::scalable).scale(this, component, instances, options);
+        new WorkloadResolver(master()).find(id).scale(this, component, instances, options);
         return ExitCode.OK;
     }
 }

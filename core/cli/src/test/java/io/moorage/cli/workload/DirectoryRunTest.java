@@ -135,12 +135,21 @@ class DirectoryRunTest {
     }
 
     @Test
+    void shouldNotPruneAServiceThatIsReportedAsAPod() throws IOException {
+        master.answer("PUT service", 200, "{'id': '/web', 'before': {}, 'after': {}}")
+                .answer("GET pod", 200, "{'ids': ['/web']}");
+        master.write("shop/web.yaml", "{moorage: 1, kind: service, id: web, containers: {a: {command: x}}}");
+
+        assertThat(run("shop", "--prune", "--dry-run").output()).isEqualTo("= service:/web\nNo changes.\n");
+    }
+
+    @Test
     void shouldPruneLastAndOnlyOnRequest() throws IOException {
         master.acceptCrews("a")
                 .answer("GET crew", 200, "{'ids': ['a', 'old']}")
                 .answer("DELETE crew/old", 200, "{}")
                 .answer("GET batch", 422, "{}")
-                .answer("GET service", 200, "{'ids': ['/pod']}")
+                .answer("GET pod", 200, "{'ids': ['/pod']}")
                 .answer("DELETE pod/pod", 200, "{}");
         master.write("shop/a.yaml", crew("a"));
 
@@ -148,8 +157,8 @@ class DirectoryRunTest {
         assertThat(run("shop", "--prune", "--dry-run").output()).contains("- crew:old");
         assertThat(master.writes()).containsExactly("PUT crew");
 
-        assertThat(run("shop", "--prune").output()).contains("Pruned crew:old.", "Pruned service:/pod.");
-        assertThat(master.writes()).endsWith("PUT crew", "DELETE service/pod", "DELETE pod/pod", "DELETE crew/old");
+        assertThat(run("shop", "--prune").output()).contains("Pruned crew:old.", "Pruned pod:/pod.");
+        assertThat(master.writes()).endsWith("PUT crew", "DELETE pod/pod", "DELETE crew/old");
         assertThat(master.fake().requests()).noneMatch(request -> request.contains("purge=true"));
     }
 
@@ -197,7 +206,7 @@ class DirectoryRunTest {
                 .isEqualTo(source("two/../one/deploy/."))
                 .isNotEqualTo(source("two/deploy"));
         assertThat(source("one/deploy", "--source", "shop", "--take-over")).isEqualTo("shop");
-        assertThat(master.fake().requests()).anyMatch(request -> request.endsWith("takeOver=true"));
+        assertThat(master.fake().requests()).anyMatch(request -> request.contains("takeOver=true"));
     }
 
     @Test

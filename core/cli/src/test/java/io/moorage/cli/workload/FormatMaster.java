@@ -21,7 +21,8 @@ record FormatMaster(FakeMaster fake, Path home) implements AutoCloseable {
                 200,
                 "{\"kinds\": [{\"name\": \"service\"}, {\"name\": \"pod\"}, {\"name\": \"batch\"}, {\"name\": \"crew\"}]}");
         Stream.of("service", "pod", "batch", "crew")
-                .forEach(kind -> fake.answer("GET " + ROOT + "/" + kind, 200, "{\"ids\": []}"));
+                .forEach(kind -> fake.answerNow("GET " + ROOT + "/" + kind, 200, "{\"ids\": []}"));
+        answer("GET service/web", 404, "{}");
     }
 
     /** Replaces the response to a request below the root, such as {@code PUT crew}. JSON may have single quotes. */

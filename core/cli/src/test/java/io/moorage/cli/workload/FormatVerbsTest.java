@@ -170,10 +170,8 @@ class FormatVerbsTest {
     @Test
     void shouldCompareVersionsInTheFormat() {
         master.answer("GET pod/web", 200, "{'id': '/web'}")
-                .answer("GET /v2/history/web", 200, "{'id': '/web', 'versions': [{'version': '2'}, {'version': '1'}]}")
-                .answer("GET /v2/definition/web", 200, "{'definition': {'moorage': 1, 'mem': '2GiB'}}")
-                .fake()
-                .answer("GET /v2/definition/web", 200, "{\"definition\": {\"moorage\": 1, \"mem\": \"1GiB\"}}");
+                .answer(
+                        "GET pod/web?view=diff&from=1&to=0", 200, "{'before': {'mem': '1GiB'}, 'after': {'mem': '2GiB'}}");
 
         assertThat(master.moor("diff", "pod:/web").output()).contains("~ mem: \"1GiB\" -> \"2GiB\"");
     }

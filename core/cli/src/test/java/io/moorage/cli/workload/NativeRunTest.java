@@ -2,13 +2,13 @@ package io.moorage.cli.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.FakeMaster;
 import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,13 +117,11 @@ class NativeRunTest {
 
     @Test
     void shouldFailWhenTheUpdateIsRolledBack() throws IOException {
-        master.answer("PUT service", 200, "{'id': '/web', 'changed': true}")
-                .answer("GET /v2/apps/web", 200, "{'app': {'id': '/web', 'version': '2'}}")
-                .fake()
-                .answer("GET /v2/apps/web", 200, """
-            {"app": {"id": "/web", "version": "3", "instances": 1, "tasksRunning": 1, "moorage.explain": {
-              "failedDeployment": {"version": "2", "message": "A new instance exited."},
-              "lastExits": [{"taskId": "web.1", "agentId": "A1", "at": "2.5", "exit": {"code": 7}}]}}}""");
+        master.answer("PUT service", 200, "{'id': '/web', 'changed': true, 'version': '2'}")
+                .answer("GET service/web", 200, """
+                        {'id': '/web', 'rollout': {'version': '3', 'stage': 'SETTLED',
+                          'failure': {'version': '2', 'message': 'A new instance exited.'},
+                          'exits': [{'id': 'web.1', 'agentId': 'A1', 'version': '2', 'result': 'exit code 7'}]}}""");
 
         var result = master.moor("run", master.write("web.yaml", WEB));
 
@@ -134,23 +132,23 @@ class NativeRunTest {
 
     @Test
     void shouldWaitForTheRollbackAfterTheLastFailure() throws IOException {
-        var app = """
-      {"app": {"id": "/web", "version": "%s", "deployments": [{}], "moorage.explain": {"lastHealthyVersion": "1", %s
-        "lastExits": [{"taskId": "a", "at": "2.3"}, {"taskId": "b", "at": "2.2"}, {"taskId": "c", "at": "2.1"}]}}}""";
-        master.answer("PUT service", 200, "{'id': '/web', 'changed': true}");
-        IntStream.range(0, 3).forEach(unused -> master.fake().answer("GET /v2/apps/web", 200, app.formatted(2, "")));
-        master.fake().answer("GET /v2/apps/web", 200, app.formatted(3, "\"failedDeployment\": {\"version\": \"2\"},"));
+        var report = """
+                {"id": "/web", "rollout": {"version": "%s", "stage": "IN_PROGRESS", "workedBefore": true, %s "exits": [
+                  {"id": "a", "version": "2", "failure": true}, {"id": "b", "version": "2", "failure": true},
+                  {"id": "c", "version": "2", "failure": true}]}}""";
+        master.answer("PUT service", 200, "{'id': '/web', 'changed': true, 'version': '2'}")
+                .answer("GET service/web", 200, report.formatted(2, ""))
+                .fake()
+                .answer(FakeMaster.SERVICES + "/web", 200, report.formatted(2, ""))
+                .answer(FakeMaster.SERVICES + "/web", 200, report.formatted(3, "\"failure\": {\"version\": \"2\"},"));
 
         assertThat(master.moor("run", master.write("web.yaml", WEB)).errors()).contains("is being rolled back");
     }
 
     @Test
     void shouldNotWatchAServiceThatHasACheck() throws IOException {
-        master.answer("PUT service", 200, "{'id': '/web', 'changed': true}")
-                .answer(
-                        "GET /v2/apps/web",
-                        200,
-                        "{'app': {'id': '/web', 'version': '1', 'tasksRunning': 1, 'moorage.explain': {'shortestUptimeMillis': 0}}}");
+        master.answer("PUT service", 200, "{'id': '/web', 'changed': true, 'version': '2'}")
+                .answer("GET service/web", 200, "{'id': '/web', 'rollout': {'stage': 'SETTLED', 'uptimeMillis': 0}}");
         var terminal = new Terminal(home, Map.of("MOOR_MASTER", master.fake().address(), "MOOR_WATCH", ""));
         var file = master.write("web.yaml", WEB + "port: 80\n");
 
@@ -174,12 +172,10 @@ class NativeRunTest {
 
     @Test
     void shouldFailWhenTheUpdateOfAPodIsRolledBack() throws IOException {
-        master.answer("PUT service", 200, "{'id': '/web', 'changed': true}")
-                .answer("GET pod/web", 200, "{'id': '/web', 'state': 'ready'}")
-                .answer("GET /v2/status/web", 200, "{'failedDeployment': {'version': '2', 'message': 'Too slow.'}}")
-                .answer("GET /v2/pods/web", 200, "{'version': '2'}")
-                .fake()
-                .answer("GET /v2/pods/web", 200, "{\"version\": \"3\"}");
+        master.answer("PUT service", 200, "{'id': '/web', 'changed': true, 'version': '2'}")
+                .answer("GET pod/web", 200, """
+                        {'id': '/web', 'definedAs': 'service',
+                         'rollout': {'version': '3', 'failure': {'version': '2', 'message': 'Too slow.'}}}""");
 
         var result = master.moor(
                 "run", master.write("web.yaml", "{moorage: 1, kind: service, id: web, containers: {a: {command: x}}}"));

@@ -9,8 +9,9 @@ paths:
         - {name: role, in: query, schema: {type: string}}
         - name: view
           in: query
-          description: '`fields` describes the kind in the format `moorage: 1`. `sources` lists the workloads that `source` owns. `actions` lists the actions that the kind declares.'
-          schema: {type: string, enum: [fields, sources, actions]}
+          description: '`fields` describes the kind in the format `moorage: 1`. `sources` lists the workloads that `source` owns. `actions` lists the actions that the kind declares. `tasks`, `deployments`, `rebalance`, `costs` and `output` serve the commands of the CLI.'
+          schema: {type: string, enum: [fields, sources, actions, tasks, deployments, rebalance, costs, output]}
+        - {name: command, in: query, description: 'The command whose JSON `view=output` returns, if the kind has its own.', schema: {type: string}}
         - {name: source, in: query, description: The directory for `view=sources`., schema: {type: string}}
       responses:
         '200':
@@ -23,6 +24,7 @@ paths:
                   - {$ref: '#/components/schemas/WorkloadFields'}
                   - {$ref: '#/components/schemas/WorkloadIds'}
                   - {$ref: '#/components/schemas/WorkloadActions'}
+                  - {$ref: '#/components/schemas/WorkloadCommandView'}
     put:
       operationId: putWorkload
       summary: 'Create or replace a workload in the format `moorage: 1`, or convert a definition to it'
@@ -32,6 +34,7 @@ paths:
       parameters:
         - {name: dryRun, in: query, description: 'Only validates the definition, and returns `before` and `after`.', schema: {type: boolean}}
         - {name: force, in: query, description: Overrides a running deployment., schema: {type: boolean}}
+        - {name: include, in: query, description: Adds the new version and further warnings., schema: {type: string, enum: [rollout]}}
         - {name: takeOver, in: query, description: Replaces a workload that has another `source`., schema: {type: boolean}}
         - {name: revision, in: query, description: 'The revision that the workload must have, or `none` if it must not exist.', schema: {type: string}}
         - {name: convert, in: query, description: 'Changes nothing, and converts a definition in the older syntax.', schema: {type: boolean}}
@@ -61,6 +64,7 @@ paths:
       summary: Create or update a workload
       parameters:
         - {name: dryRun, in: query, description: Only validates the definition., schema: {type: boolean}}
+        - {name: include, in: query, description: Adds the new version and further warnings., schema: {type: string, enum: [rollout]}}
         - {name: force, in: query, description: Overrides a running deployment., schema: {type: boolean}}
         - {name: replace, in: query, schema: {type: boolean}}
       requestBody:
@@ -90,7 +94,9 @@ paths:
         - name: view
           in: query
           description: 'Returns its definition in the format `moorage: 1`, its actions with their latest runs, its versions, or two versions to compare.'
-          schema: {type: string, enum: [definition, actions, versions, diff]}
+          schema: {type: string, enum: [definition, actions, versions, diff, warnings, output]}
+        - {name: command, in: query, description: 'The command whose JSON `view=output` returns, if the kind has its own.', schema: {type: string}}
+        - {name: include, in: query, description: 'Adds the `rollout`, or the `details` that are expensive to report. It can be repeated.', schema: {type: string, enum: [rollout, details]}}
         - {name: allTasks, in: query, description: Also lists the running tasks that a long report leaves out., schema: {type: boolean}}
         - {name: definitions, in: query, description: 'With `false`, `view=versions` omits the definitions.', schema: {type: boolean}}
         - {name: from, in: query, description: 'For `view=diff`, a version or the number of versions after it. The default is 1.', schema: {type: string}}
@@ -105,6 +111,7 @@ paths:
                   - {$ref: '#/components/schemas/WorkloadDetail'}
                   - {$ref: '#/components/schemas/ConvertedWorkload'}
                   - {$ref: '#/components/schemas/WorkloadActions'}
+                  - {$ref: '#/components/schemas/WorkloadCommandView'}
                   - {$ref: '#/components/schemas/WorkloadVersions'}
                   - {$ref: '#/components/schemas/WorkloadDiff'}
     patch:
@@ -257,6 +264,7 @@ components:
       type: object
       required: [pool, role, machineHours, cost]
       properties:
+        workload: {type: string, description: The same as `pool`.}
         pool: {type: string}
         provider: {type: [string, 'null'], description: Null for costs that only an earlier release recorded.}
         role: {type: [string, 'null'], description: 'Null for boot, idle and unallocated time.'}
@@ -282,6 +290,8 @@ components:
         paused: {type: boolean, description: Present if a user has paused the workload.}
         children: {type: array, items: {$ref: '#/components/schemas/WorkloadChild'}}
         owner: {type: string, description: 'The workload that owns this one, as KIND:ID.'}
+        phase: {type: string, description: The kind's own word for the state.}
+        summary: {type: string}
         columns: {type: object, additionalProperties: {type: string}, description: 'The cells of its row in `moor ps`, by title.'}
         status: {type: object, additionalProperties: true, description: The kind's own status.}
         notes: {type: array, items: {type: string}}
@@ -325,10 +335,24 @@ components:
                   agentId: {type: string}
                   state: {$ref: '#/components/schemas/TaskState'}
                   frameworkId: {type: string, description: Present for the task of a child.}
+                  host: {type: string}
+                  ports: {type: array, items: {type: integer}}
+                  health: {type: string}
+                  outdated: {type: boolean}
+                  startedAt: {type: string, format: date-time}
                   revocable: {type: boolean, description: Present in a revocable workload; false if the task holds regular resources after evictions.}
                   evictions: {type: integer}
             waiting: {type: array, items: {$ref: '#/components/schemas/WaitingWork'}}
             definition: {$ref: '#/components/schemas/WorkloadDefinition'}
+            definedAs: {type: string, description: 'The kind of its definition, if that is another one.'}
+            ownsVolumes: {type: boolean}
+            usesCertificates: {type: boolean}
+            rollout: {type: object, additionalProperties: true, description: 'The stage of the current version, and the recent exits.'}
+            details: {type: array, items: {type: object, properties: {label: {type: string}, text: {type: string}}}}
+            tables: {type: array, items: {type: object, additionalProperties: true}}
+            afterRun: {type: array, items: {type: string}}
+            afterRemoval: {type: array, items: {type: string}}
+            dns: {type: object, additionalProperties: true, description: The workloads that compete for its DNS name.}
             moreTasks: {type: boolean, description: Present if `allTasks` would list further tasks.}
             lifetime: {type: string, enum: [finite, recurring]}
             endedAt: {type: string, format: date-time}
@@ -339,6 +363,15 @@ components:
               properties: {summary: {type: string}, cause: {type: string}, remedy: {type: string}}
             logs: {type: array, items: {$ref: '#/components/schemas/WorkloadLog'}, description: Replaces the logs of the tasks.}
             failureLog: {$ref: '#/components/schemas/WorkloadLog'}
+    WorkloadCommandView:
+      type: object
+      properties:
+        tasks: {type: array, items: {type: object, additionalProperties: true}}
+        deployments: {type: array, items: {type: object, additionalProperties: true}}
+        rows: {type: array, items: {$ref: '#/components/schemas/PoolCost'}}
+        output: {type: object, additionalProperties: true}
+        warnings: {type: array, items: {type: string}}
+        dns: {type: object, additionalProperties: true}
     WorkloadLog:
       type: object
       required: [taskId, agentId, filePrefix]
@@ -378,6 +411,8 @@ components:
             created: {type: boolean}
             dryRun: {type: boolean}
             role: {type: string, description: 'In a dry run, the role that the workload would have. Upload its bundles there.'}
+            version: {type: string, description: With `include=rollout`.}
+            dns: {type: object, additionalProperties: true, description: With `include=rollout`.}
     AppliedWorkload:
       allOf:
         - {$ref: '#/components/schemas/SubmittedWorkload'}

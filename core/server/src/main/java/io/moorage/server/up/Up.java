@@ -18,8 +18,8 @@ import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Words;
-import io.moorage.cli.workload.service.App;
-import io.moorage.cli.workload.service.Services;
+import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.cli.workload.kind.WorkloadReport;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.engine.state.RestoreHold;
@@ -333,7 +333,7 @@ public final class Up implements AutoCloseable {
     }
 
     private String findRecovered() {
-        List<App> apps = apps();
+        var apps = apps();
         long running = connectedAgents().stream()
                 .flatMap(agent -> Json.elements(agent.path("tasks")).stream())
                 .filter(task -> task.path("state").asText().equals("TASK_RUNNING"))
@@ -348,9 +348,9 @@ public final class Up implements AutoCloseable {
                         Words.count(running, "task"));
     }
 
-    private List<App> apps() {
+    private List<WorkloadReport> apps() {
         try {
-            return new Services(client()).apps();
+            return KindClient.named(client(), "service").list();
         } catch (FailedException noServices) {
             return List.of();
         }

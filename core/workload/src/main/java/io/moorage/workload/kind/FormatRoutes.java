@@ -90,7 +90,8 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
             before.ifPresent(old -> result.put("converted", old.converted()).set("before", old.definition()));
             result.set("after", after);
         }
-        return Answer.json(before.isEmpty() && !dryRun ? 201 : 200, result);
+        return Answer.json(
+                before.isEmpty() && !dryRun ? 201 : 200, KindRoutes.withOutcome(kind, turn, call, id, result));
     }
 
     /** An update keeps the decision, because another user could not use the workload's files. A kind needs the field to store it. */

@@ -117,6 +117,10 @@ public final class KindRoutes {
 
     private Response route() {
         var id = String.join("/", call.rest());
+        if (id.isEmpty() && call.parameter("view").equals(Optional.of("rebalance"))) {
+            return kind.rebalance(turn, call)
+                    .orElseGet(() -> Answer.message(501, "The kind '%s' moves no tasks.".formatted(call.resource())));
+        }
         if (id.isEmpty()) {
             return switch (call.method()) {
                 case "GET", "HEAD" -> list();
@@ -131,6 +135,10 @@ public final class KindRoutes {
         if (call.method().equals("GET") && call.parameter("view").equals(Optional.of("definition"))) {
             return formatRoutes().definition(id);
         }
+        if (call.method().equals("GET") && call.parameter("view").equals(Optional.of("warnings"))) {
+            kind.summary(turn, id).ifPresent(any -> find(id));
+            return Answer.json(200, withWarnings(kind, turn, call, id, JsonText.object()));
+        }
         if (call.parameter("action").isPresent()
                 || call.parameter("view").filter(VERB_VIEWS::contains).isPresent()) {
             return verb(id);
@@ -144,7 +152,10 @@ public final class KindRoutes {
         var workload = find(id);
         var change = new Change(turn, id, workload.role(), call);
         return switch (call.method()) {
-            case "GET", "HEAD" -> Answer.json(200, report(id, workload.withAllTasks(call.flag("allTasks", false))));
+            case "GET", "HEAD" ->
+                call.parameter("view").equals(Optional.of("output"))
+                        ? output(workload.id())
+                        : Answer.json(200, report(id, workload.withAllTasks(call.flag("allTasks", false))));
             // The JDK's HttpURLConnection cannot send PATCH.
             case "PATCH", "POST" ->
                 call.parameter("replace")
@@ -236,9 +247,44 @@ public final class KindRoutes {
     }
 
     private ObjectNode report(String id, Workload workload) {
+        var included = call.parameters("include");
+        if (included.contains("details")) {
+            kind.addDetails(turn, workload.id(), workload);
+        }
         var report = workload.toJson(call.resource());
+        kind.definedAs().ifPresent(name -> report.put("definedAs", name));
+        if (included.contains("details")) {
+            kind.dnsRivals(turn, id).ifPresent(rivals -> report.set("dns", rivals));
+        }
+        if (included.contains("rollout")) {
+            kind.rollout(turn, workload.id()).ifPresent(rollout -> report.set("rollout", rollout.toJson()));
+        }
         workload.definition().ifPresent(stored -> report.set("definition", withNotify(kind, id, stored)));
         return withOwner(id, report);
+    }
+
+    private Response output(String id) {
+        var json = JsonText.object();
+        kind.output(turn, call.parameter("command").orElse(""), id).ifPresent(found -> json.set("output", found));
+        return Answer.json(200, json);
+    }
+
+    /** Adds the warnings and the new version to the response to a submission, if the client will follow it. */
+    static ObjectNode withOutcome(WorkloadKind kind, Turn turn, Call call, String id, ObjectNode result) {
+        if (!call.parameters("include").contains("rollout")) {
+            return result;
+        }
+        if (!call.flag("dryRun", false)) {
+            kind.rollout(turn, id)
+                    .ifPresent(rollout -> result.set("version", rollout.toJson().get("version")));
+        }
+        return withWarnings(kind, turn, call, id, result);
+    }
+
+    private static ObjectNode withWarnings(WorkloadKind kind, Turn turn, Call call, String id, ObjectNode json) {
+        kind.warnings(turn, id, call.flag("dryRun", false)).forEach(json.withArrayProperty("warnings")::add);
+        kind.dnsRivals(turn, id).ifPresent(rivals -> json.set("dns", rivals));
+        return json;
     }
 
     private ObjectNode withOwner(String id, ObjectNode report) {
@@ -285,7 +331,14 @@ public final class KindRoutes {
             case "fields" -> formatRoutes().fields();
             case "sources" -> formatRoutes().sources();
             case "actions" -> new ActionRoutes(kind, List.of()).declaration(call.resource());
-            default -> Answer.message(400, "'view' must be 'ids', 'rows', 'fields', 'sources' or 'actions'.");
+            case "tasks" -> tasks();
+            case "deployments" -> deployments();
+            case "costs" -> kind.costs(turn, call).orElseGet(() -> Answer.json(200, JsonText.object()));
+            case "output" -> output("");
+            default ->
+                Answer.message(
+                        400,
+                        "'view' must be 'ids', 'rows', 'fields', 'sources', 'actions', 'tasks', 'deployments', 'rebalance', 'costs' or 'output'.");
         };
     }
 
@@ -295,6 +348,25 @@ public final class KindRoutes {
                 .filter(id -> !turn.caller().confined()
                         || kind.summary(turn, id).filter(this::visible).isPresent())
                 .forEach(json.putArray("ids")::add);
+        return Answer.json(200, json);
+    }
+
+    private Response tasks() {
+        var json = JsonText.object();
+        var list = json.putArray("tasks");
+        for (var id : kind.ids()) {
+            kind.listedTasks(turn, id)
+                    .filter(this::visible)
+                    .ifPresent(workload -> workload.toJson(call.resource())
+                            .path("tasks")
+                            .forEach(task -> list.add(((ObjectNode) task).put("workload", workload.id()))));
+        }
+        return Answer.json(200, json);
+    }
+
+    private Response deployments() {
+        var json = JsonText.object();
+        kind.deployments(turn).stream().map(Rollout.Step::toJson).forEach(json.putArray("deployments")::add);
         return Answer.json(200, json);
     }
 
@@ -364,7 +436,7 @@ public final class KindRoutes {
         if (dryRun) {
             result.put("role", kind.roleOf(change, definition).value());
         }
-        return Answer.json(existing.isEmpty() && !dryRun ? 201 : 200, result);
+        return Answer.json(existing.isEmpty() && !dryRun ? 201 : 200, withOutcome(kind, turn, call, id, result));
     }
 
     /** Returns the role of a submitted workload, or rejects a caller who may not use that role or ID. */

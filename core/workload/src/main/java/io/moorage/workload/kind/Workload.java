@@ -314,6 +314,7 @@ public final class Workload {
 
     /**
      * Adds a cell to the workload's row. The kind then has a table of its own in {@code moor ps}, with these columns only.
+     * In columns, details and tables, the CLI shows a time in ISO 8601 as "5 min ago".
      *
      * @since 0.6
      */
@@ -371,6 +372,86 @@ public final class Workload {
 
     private static void writeLog(ObjectNode log, TaskId task, AgentId agent, String filePrefix) {
         log.put("taskId", task.value()).put("agentId", agent.value()).put("filePrefix", filePrefix);
+    }
+
+    /** Sets the kind's own word for the state, such as "asleep". The CLI shows it instead of the state. */
+    @Experimental(since = "0.6")
+    public Workload phase(String word) {
+        json.put("phase", word);
+        return this;
+    }
+
+    /** Sets the text after the phase in the first line of {@code moor describe}, instead of the components' counts. */
+    @Experimental(since = "0.6")
+    public Workload summary(String text) {
+        json.put("summary", text);
+        return this;
+    }
+
+    /** Adds a labelled line to {@code moor describe}. A label may be repeated. */
+    @Experimental(since = "0.6")
+    public Workload detail(String label, String text) {
+        add("details").put("label", label).put("text", text);
+        return this;
+    }
+
+    /** Adds a table to {@code moor describe}. The CLI shows the IDs in a column "AGENT" as names. */
+    @Experimental(since = "0.6")
+    public Workload table(List<String> titles, List<List<String>> rows) {
+        if (rows.stream().anyMatch(row -> row.size() != titles.size())) {
+            throw new IllegalArgumentException("Each row of the table %s needs a cell for each title.".formatted(titles));
+        }
+        var table = add("tables");
+        titles.forEach(table.putArray("titles")::add);
+        var list = table.putArray("rows");
+        rows.forEach(row -> row.forEach(list.addArray()::add));
+        return this;
+    }
+
+    /** Adds a line that {@code moor run} prints once the workload works, such as its public URL. */
+    @Experimental(since = "0.6")
+    public Workload afterRun(String text) {
+        json.withArrayProperty("afterRun").add(text);
+        return this;
+    }
+
+    /** Adds a line that {@code moor rm} prints, such as where the workload's data stays. */
+    @Experimental(since = "0.6")
+    public Workload afterRemoval(String text) {
+        json.withArrayProperty("afterRemoval").add(text);
+        return this;
+    }
+
+    /** Has {@code moor rm --purge} destroy the volumes that the definition declares without a name. */
+    @Experimental(since = "0.6")
+    public Workload ownsVolumes() {
+        json.put("ownsVolumes", true);
+        return this;
+    }
+
+    /** Has {@code moor describe} show the certificates that the master keeps for the workload's routes. */
+    @Experimental(since = "0.6")
+    public Workload usesCertificates() {
+        json.put("usesCertificates", true);
+        return this;
+    }
+
+    /**
+     * Adds facts to the task that was added last.
+     *
+     * @param health such as "healthy" or "not ready"; empty if the task has no check
+     * @param outdated whether it runs an earlier version
+     */
+    @Experimental(since = "0.6")
+    public Workload taskDetails(
+            String host, List<Integer> ports, String health, Optional<Instant> startedAt, boolean outdated) {
+        var task = json.withObject("/tasks/" + (json.path("tasks").size() - 1))
+                .put("host", host)
+                .put("health", health)
+                .put("outdated", outdated);
+        ports.forEach(task.putArray("ports")::add);
+        startedAt.ifPresent(at -> task.put("startedAt", at.toString()));
+        return this;
     }
 
     String id() {

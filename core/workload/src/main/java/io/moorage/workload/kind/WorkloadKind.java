@@ -1,11 +1,14 @@
 package io.moorage.workload.kind;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.Response;
 import io.moorage.workload.Turn;
+import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.notify.Notifier;
 import java.util.Collection;
@@ -159,6 +162,75 @@ public interface WorkloadKind {
 
     /** Returns the kind's support for the format {@code moorage: 1}. */
     default Optional<KindFormat> format() {
+        return Optional.empty();
+    }
+
+    /** Returns the kind whose definitions create this kind's workloads in the format {@code moorage: 1}, if that is another one. */
+    @Experimental(since = "0.6")
+    default Optional<String> definedAs() {
+        return Optional.empty();
+    }
+
+    /** Adds the lines that only {@code moor describe}, {@code rm} and the end of {@code moor run} need to a report of {@link #find}. */
+    @Experimental(since = "0.6")
+    default void addDetails(Turn turn, String id, Workload report) {}
+
+    /** Returns the progress of an existing workload whose tasks are replaced by versions. The CLI follows it after each change. */
+    @Experimental(since = "0.6")
+    default Optional<Rollout> rollout(Turn turn, String id) {
+        return Optional.empty();
+    }
+
+    /** Returns the warnings of {@code moor run} about a submitted workload. In a dry run, it need not exist. */
+    @Experimental(since = "0.6")
+    default List<String> warnings(Turn turn, String id, boolean dryRun) {
+        return List.of();
+    }
+
+    /**
+     * Returns the competitors for a workload's name in Mesos-DNS, from which the CLI derives the name and warns of conflicts. The object has
+     * the workload's absolute {@code id}, and {@code createdAt} with the epoch milliseconds of each existing workload that has a similar ID.
+     */
+    @Experimental(since = "0.6")
+    default Optional<ObjectNode> dnsRivals(Turn turn, String id) {
+        return Optional.empty();
+    }
+
+    /** Reports on a workload whose tasks have {@link Workload#taskDetails}, for a table of its own in {@code moor ps --tasks}. */
+    @Experimental(since = "0.6")
+    default Optional<Workload> listedTasks(Turn turn, String id) {
+        return Optional.empty();
+    }
+
+    /** Returns the updates in progress, for {@code moor deployments}. They must be limited to the caller's roles. */
+    @Experimental(since = "0.6")
+    default List<Rollout.Step> deployments(Turn turn) {
+        return List.of();
+    }
+
+    /**
+     * Serves {@code moor usage machines}: the {@code rows} of costs between the parameters {@code from} and {@code to}, each with {@code workload},
+     * {@code role}, {@code provider}, {@code machineHours} and {@code cost}. Returns empty if the kind rents no machines.
+     */
+    @Experimental(since = "0.6")
+    default Optional<Response> costs(Turn turn, Call call) {
+        return Optional.empty();
+    }
+
+    /** Serves {@code moor rebalance} for the caller's workloads, or returns empty if the kind moves no tasks. */
+    @Experimental(since = "0.6")
+    default Optional<Response> rebalance(Turn turn, Call call) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns what a command prints with {@code --output json} instead of the report. For {@code ps}, {@code tasks} and {@code
+     * deployments}, the ID is empty, the fields of all kinds are merged, and the kind must leave out what the caller may not see.
+     *
+     * @param command one of those three, or {@code describe}, {@code explain}, {@code history}, or {@code run} for any change
+     */
+    @Experimental(since = "0.6")
+    default Optional<ObjectNode> output(Turn turn, String command, String id) {
         return Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.service.autoscale;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskUsage;
@@ -119,15 +120,21 @@ public final class Autoscaler implements EngineListener {
             return Answer.message(405, "Use GET for this path.");
         }
         var name = "/" + String.join("/", call.segments());
-        var id = AppId.parse(name).flatMap(engine.view(turn)::app).map(App::id);
-        return id.map(apps::get)
-                .map(tracked -> {
-                    var json = JsonText.object().put("status", tracked.status);
-                    json.putArray("decisions").addAll(decisions.of(id.orElseThrow()));
-                    return Answer.json(200, json);
-                })
+        return AppId.parse(name)
+                .flatMap(engine.view(turn)::app)
+                .flatMap(app -> report(app.id()))
+                .map(json -> Answer.json(200, json))
                 .orElseGet(() ->
                         Answer.message(404, "App '%s' does not exist or has no 'autoscale' field.".formatted(name)));
+    }
+
+    /** Returns the status and the decisions of an app that has the field {@code autoscale}. */
+    public Optional<ObjectNode> report(AppId id) {
+        return Optional.ofNullable(apps.get(id)).map(tracked -> {
+            var json = JsonText.object().put("status", tracked.status);
+            json.putArray("decisions").addAll(decisions.of(id));
+            return json;
+        });
     }
 
     private void evaluateSome(Turn turn) {

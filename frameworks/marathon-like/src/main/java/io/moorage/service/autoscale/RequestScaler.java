@@ -143,12 +143,17 @@ public final class RequestScaler implements EngineListener {
         return AppId.parse("/" + String.join("/", call.segments()))
                 .filter(id -> call.method().equals("GET"))
                 .flatMap(engine.view(turn)::app)
-                .flatMap(app -> service(turn, app.id()))
-                .map(service -> {
-                    var json = new RequestReport(service, turn.now()).json(counted.test(service.role()));
-                    json.putArray("decisions").addAll(decisions.of(service.id));
-                    return Answer.json(200, json);
-                });
+                .flatMap(app -> report(turn, app.id()))
+                .map(json -> Answer.json(200, json));
+    }
+
+    /** Returns the requests and the decisions of an app that follows requests. */
+    public Optional<ObjectNode> report(Turn turn, AppId id) {
+        return service(turn, id).map(service -> {
+            var json = new RequestReport(service, turn.now()).json(counted.test(service.role()));
+            json.putArray("decisions").addAll(decisions.of(service.id));
+            return json;
+        });
     }
 
     public List<Metric> metrics(Instant now) {

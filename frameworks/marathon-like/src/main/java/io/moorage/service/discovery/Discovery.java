@@ -104,18 +104,8 @@ public final class Discovery {
         return AppId.parse(String.join("/", call.rest()))
                 .flatMap(id -> switch (call.resource()) {
                     case "apps" ->
-                        view.app(id)
-                                .map(app -> DnsVisibility.mark(
-                                        CatalogJson.writeAlone(
-                                                engine.state(),
-                                                app,
-                                                turn.caller(),
-                                                proxies.frontends(
-                                                        app.definition().roles().role()),
-                                                enforcesAddressLists(call)),
-                                        app,
-                                        turn.caller().policy()));
-                    case "similar" -> Optional.of(CatalogJson.writeSimilar(id, view.apps()));
+                        view.app(id).map(app -> describe(turn, app, enforcesAddressLists(call)));
+                    case "similar" -> Optional.of(similar(turn, id));
                     default -> Optional.<ObjectNode>empty();
                 })
                 .map(json -> Answer.json(200, json))
@@ -129,6 +119,20 @@ public final class Discovery {
     /** Returns whether a route of another kind, such as an operator, leads to an address of an app in this role. */
     public boolean isRouted(Role role, ServiceAddresses.Address address) {
         return published.isRouted(role, address);
+    }
+
+    /** Returns the addresses and routes of one app or pod. */
+    public ObjectNode describe(Turn turn, App app, boolean addressLists) {
+        var frontends = proxies.frontends(app.definition().roles().role());
+        return DnsVisibility.mark(
+                CatalogJson.writeAlone(engine.state(), app, turn.caller(), frontends, addressLists),
+                app,
+                turn.caller().policy());
+    }
+
+    /** Returns the caller's apps and pods whose DNS names may equal one of this ID's. */
+    public ObjectNode similar(Turn turn, AppId id) {
+        return CatalogJson.writeSimilar(id, engine.view(turn).apps());
     }
 
     /** Takes a request for {@code /v2/discovery?await=CURSOR}, whose response tells a proxy to poll. */

@@ -12,6 +12,7 @@ import io.moorage.workload.json.JsonText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Apps as Marathon answered them. No field of ours is among them unless it was asked for: clients in use fail on unknown ones.
@@ -29,6 +30,10 @@ public final class AppJson {
 
     /** @param single whether it is asked for alone; then tasks and the last failure come with it */
     ObjectNode info(App app, Call call, boolean single) {
+        return info(app, name -> embeds(call, name), single);
+    }
+
+    ObjectNode info(App app, Predicate<String> embedded, boolean single) {
         var json = definition(app);
         var instances = engine.state().instances(app.id());
         counts(json, instances);
@@ -37,23 +42,23 @@ public final class AppJson {
             json.put("tasksDesired", engine.desired(app));
         }
         deployments(json, app);
-        if (embeds(call, "taskStats")) {
+        if (embedded.test("taskStats")) {
             TaskStatsJson.write(json.putObject("taskStats"), app, instances, now);
         }
-        boolean failures = embeds(call, "failures");
-        if (single || failures || embeds(call, "tasks")) {
+        boolean failures = embedded.test("failures");
+        if (single || failures || embedded.test("tasks")) {
             var tasks = json.putArray("tasks");
             instances.forEach(instance -> tasks.add(TaskJson.task(instance, app)));
         }
-        if (single || failures || embeds(call, "lastTaskFailure")) {
+        if (single || failures || embedded.test("lastTaskFailure")) {
             engine.state().history(app.id()).exits().stream()
                     .findFirst()
                     .ifPresent(exit -> json.set("lastTaskFailure", failure(app, exit)));
         }
-        if (embeds(call, "readiness")) {
+        if (embedded.test("readiness")) {
             DeploymentJson.readiness(json, engine, app.id());
         }
-        if (embeds(call, EXPLAIN)) {
+        if (embedded.test(EXPLAIN)) {
             json.set(
                     EXPLAIN,
                     ExplainJson.write(

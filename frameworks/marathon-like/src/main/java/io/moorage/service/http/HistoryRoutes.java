@@ -24,7 +24,14 @@ import java.util.stream.Stream;
 record HistoryRoutes(ServiceEngine engine) {
     Response history(Turn turn, Call call, List<String> path) {
         requireMethod(call, "GET");
-        var app = appOrPod(engine.view(turn), path);
+        var json = write(turn, appOrPod(engine.view(turn), path));
+        if (!call.flag("definitions", true)) {
+            replaceDefinitionsWithChanges(json.withArrayProperty("versions"));
+        }
+        return Answer.json(200, json);
+    }
+
+    ObjectNode write(Turn turn, App app) {
         var json = JsonText.object().put("id", app.id().value());
         engine.deployments()
                 .rollbackTarget(turn, app)
@@ -44,10 +51,7 @@ record HistoryRoutes(ServiceEngine engine) {
                 entry.set("definition", AppWriter.write(earlier.definition()));
             });
         }
-        if (!call.flag("definitions", true)) {
-            replaceDefinitionsWithChanges(versions);
-        }
-        return Answer.json(200, json);
+        return json;
     }
 
     /** Lists the top-level fields in which each version differs from the one before it. */

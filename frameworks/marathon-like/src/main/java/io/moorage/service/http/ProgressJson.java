@@ -5,11 +5,13 @@ import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.Sleep;
 import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.AppHistory;
 import io.moorage.service.engine.stored.Deployment;
 import io.moorage.workload.json.JsonText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Optional;
 
 /** The progress of deployments, which is an extension and appears only on request. */
 final class ProgressJson {
@@ -74,15 +76,19 @@ final class ProgressJson {
                         .add(instance.taskId().value()));
         var history = engine.state().history(app.id());
         history.lastHealthy().ifPresent(version -> json.put("lastHealthyVersion", Timestamps.print(version)));
-        // A failure is of interest until the version after its rollback.
-        engine.state().versions(app.id()).reversed().stream()
-                .limit(2)
-                .flatMap(version -> history.outcome(version).stream())
-                .filter(outcome -> outcome.failure().isPresent())
-                .findFirst()
+        recentFailure(engine, app)
                 .ifPresent(outcome -> json.putObject("failedDeployment")
                         .put("version", Timestamps.print(outcome.version()))
                         .put("message", outcome.failure().orElseThrow()));
+    }
+
+    /** A failure is of interest until the version after its rollback. */
+    static Optional<AppHistory.Outcome> recentFailure(ServiceEngine engine, App app) {
+        return engine.state().versions(app.id()).reversed().stream()
+                .limit(2)
+                .flatMap(version -> engine.state().history(app.id()).outcome(version).stream())
+                .filter(outcome -> outcome.failure().isPresent())
+                .findFirst();
     }
 
     private static ObjectNode summary(ServiceEngine engine, Deployment deployment) {
@@ -93,7 +99,7 @@ final class ProgressJson {
                 .put("totalSteps", deployment.stages().size());
     }
 
-    private static String state(ServiceEngine engine, Deployment deployment) {
+    static String state(ServiceEngine engine, Deployment deployment) {
         if (deployment.failure().isPresent()) {
             return "failed";
         }

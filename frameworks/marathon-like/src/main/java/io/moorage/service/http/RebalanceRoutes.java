@@ -40,7 +40,7 @@ public record RebalanceRoutes(ServiceEngine engine) {
 
     Response handle(Turn turn, Call call) {
         // A misspelled 'id', or 'dryRun', must not move every service.
-        if (!Set.of("id", "plan").containsAll(call.request().query().keySet())
+        if (!Set.of("id", "plan", "view").containsAll(call.request().query().keySet())
                 || (call.request().body().length() > 0
                         && !MarathonCall.body(call).equals(JsonText.object()))
                 || (call.parameter("plan").isPresent() && !call.method().equals("GET"))) {
@@ -87,6 +87,7 @@ public record RebalanceRoutes(ServiceEngine engine) {
             rebalancer
                     .failure(app.id(), now)
                     .ifPresent(message -> failures.addObject()
+                            .put("workload", app.id().value())
                             .put("service", app.id().value())
                             .put("message", message));
         }
@@ -117,6 +118,7 @@ public record RebalanceRoutes(ServiceEngine engine) {
 
     private static ObjectNode row(Instance instance) {
         return JsonText.object()
+                .put("workload", instance.appId().value())
                 .put("service", instance.appId().value())
                 .put("taskId", instance.taskId().value())
                 .put("host", instance.place().host());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.DataLoss;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.Response;
 import io.moorage.framework.http.Routes;
 import io.moorage.framework.model.Result;
 import io.moorage.service.engine.ServiceEngine;
@@ -15,7 +16,9 @@ import io.moorage.service.format.StoredForm;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.EntryPort;
+import io.moorage.service.report.ProxyRoutes;
 import io.moorage.workload.Turn;
+import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
@@ -23,6 +26,7 @@ import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.kind.Rollout;
 import io.moorage.workload.kind.Versions;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.WorkloadHistory;
@@ -34,6 +38,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Serves apps as the workload kind {@code service}. */
 public sealed class ServiceKind implements WorkloadKind permits PodKind {
@@ -44,8 +49,16 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
 
     final ServiceEngine engine;
     private final WorkloadHistory history;
+    private final Sources sources;
 
-    public ServiceKind(ServiceEngine engine, WorkloadHistory history) {
+    /** What the plugin's other parts know about a service: its routes, the services with similar DNS names, and its scaling. */
+    public record Sources(
+            BiFunction<Turn, App, ObjectNode> discovery,
+            BiFunction<Turn, AppId, ObjectNode> similar,
+            BiFunction<Turn, AppId, Optional<ObjectNode>> scaling) {}
+
+    public ServiceKind(ServiceEngine engine, WorkloadHistory history, Sources sources) {
+        this.sources = sources;
         this.history = history;
         this.engine = engine;
     }
@@ -99,6 +112,17 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     }
 
     @Override
+    public Optional<Workload> listed(Turn turn, String id) {
+        return app(id).map(app -> {
+            var workload = summarize(app, turn.now());
+            if (!app.definition().isPod()) {
+                new ServiceProgress(engine, app).addColumns(workload);
+            }
+            return workload;
+        });
+    }
+
+    @Override
     public Optional<ListEntry> listEntry(Turn turn, String id) {
         return app(id).map(app -> engine.state()
                 .losses()
@@ -112,6 +136,7 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     public Optional<Workload> find(Turn turn, String id) {
         return app(id).map(app -> {
             var workload = summarize(app, turn.now())
+                    .ownsVolumes()
                     .definition(StoredForm.shortened(app.definition()))
                     .waiting(engine.waitingWork(app, turn.now()));
             var instances = engine.state().instances(app.id());
@@ -124,8 +149,7 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
                     .limit(RESTART_NOTES_MAX)
                     .forEach(workload::note);
             for (var instance : instances) {
-                instance.taskIds()
-                        .forEach(task -> workload.task(INSTANCES, task, instance.agentId(), instance.state(task)));
+                addTasks(workload, app, instance);
                 if (instance.serves()) {
                     var place = instance.place();
                     var launched = engine.state().launched(instance).orElse(app);
@@ -140,6 +164,76 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
             }
             return workload;
         });
+    }
+
+    private static void addTasks(Workload workload, App app, Instance instance) {
+        var health = instance.healthy()
+                .map(healthy -> healthy ? "healthy" : "unhealthy")
+                .orElse("unknown");
+        var checked = instance.checked() ? health : "";
+        for (var task : instance.taskIds()) {
+            workload.task(INSTANCES, task, instance.agentId(), instance.state(task))
+                    .taskDetails(
+                            instance.place().host(),
+                            instance.place().ports(),
+                            instance.serving().noLongerReady() ? "not ready" : checked,
+                            instance.startedAt(),
+                            !app.matches(instance));
+        }
+    }
+
+    @Override
+    public Optional<Workload> listedTasks(Turn turn, String id) {
+        return app(id).map(app -> {
+            var workload = new Workload(id, app.definition().roles().role());
+            engine.state().instances(app.id()).forEach(instance -> addTasks(workload, app, instance));
+            return workload;
+        });
+    }
+
+    @Override
+    public void addDetails(Turn turn, String id, Workload report) {
+        app(id).ifPresent(app -> new ServiceDetails(engine, sources, turn, app).addTo(report));
+    }
+
+    /** The format's routes store a service with containers too, so this answers for both kinds. */
+    @Override
+    public Optional<Rollout> rollout(Turn turn, String id) {
+        return AppId.parse(absolute(id))
+                .flatMap(engine.state()::app)
+                .map(app -> new ServiceProgress(engine, app).rollout(turn));
+    }
+
+    @Override
+    public List<String> warnings(Turn turn, String id, boolean dryRun) {
+        return AppId.parse(absolute(id))
+                .filter(any -> !dryRun)
+                .flatMap(engine.view(turn)::app)
+                .map(app -> ProxyRoutes.warnings(sources.discovery().apply(turn, app)))
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<ObjectNode> dnsRivals(Turn turn, String id) {
+        return AppId.parse(absolute(id)).map(appId -> sources.similar().apply(turn, appId));
+    }
+
+    @Override
+    public List<Rollout.Step> deployments(Turn turn) {
+        return engine.view(turn).deployments().stream()
+                .flatMap(open -> open.steps().stream().map(step -> ServiceProgress.step(engine, open, step)))
+                .toList();
+    }
+
+    @Override
+    public Optional<Response> rebalance(Turn turn, Call call) {
+        return Optional.of(Routes.inKind(() -> new RebalanceRoutes(engine).handle(turn, call)));
+    }
+
+    @Override
+    public Optional<ObjectNode> output(Turn turn, String command, String id) {
+        var output = new ServiceOutput(engine, sources, turn);
+        return id.isEmpty() ? output.ofAll(command) : app(id).flatMap(app -> output.of(app, command));
     }
 
     @Override
@@ -206,6 +300,7 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
         int desired = engine.desired(app);
         var workload = new Workload(app.id().value(), app.definition().roles().role())
                 .scalableComponent(INSTANCES, ready, desired);
+        new ServiceProgress(engine, app).addTo(workload);
         if (engine.state().deploymentOf(app.id()).filter(Deployment::paused).isPresent()) {
             workload.paused();
         }

@@ -3,19 +3,14 @@ package io.moorage.cli.tasks.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import java.util.Locale;
-import java.util.Optional;
 
-/** One task as {@code /v2/tasks} shows it. */
+/** One task in a workload's report. */
 public record Task(JsonNode json) {
     private static final int UUID_DIGITS_SHOWN = 8;
     private static final String INSTANCE = ".instance-";
 
     public String id() {
         return json.path("id").asText();
-    }
-
-    public String appId() {
-        return json.path("appId").asText();
     }
 
     public String host() {
@@ -31,31 +26,14 @@ public record Task(JsonNode json) {
         return "running".equals(state());
     }
 
-    public Optional<Boolean> healthy() {
-        return Json.elements(json.path("healthCheckResults")).stream()
-                .map(result -> result.path("alive").asBoolean())
-                .reduce((a, b) -> a && b);
-    }
-
     public String health() {
-        if (json.path("healthCheckResults").isMissingNode()) {
-            return "-";
-        }
-        return healthy().map(alive -> alive ? "healthy" : "unhealthy").orElse("unknown");
+        return json.path("health").asText();
     }
 
     public String ports() {
         return String.join(
                 ",",
                 Json.elements(json.path("ports")).stream().map(JsonNode::asText).toList());
-    }
-
-    /** Returns {@code HOST:PORT} of the first port. */
-    public Optional<String> address() {
-        String host = json.path("ipAddresses").path(0).path("ipAddress").asText(host());
-        return Json.elements(json.path("ports")).stream()
-                .findFirst()
-                .map(port -> "%s:%s".formatted(host.isEmpty() ? host() : host, port.asText()));
     }
 
     public String name() {

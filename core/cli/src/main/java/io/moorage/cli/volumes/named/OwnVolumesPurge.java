@@ -30,33 +30,29 @@ public record OwnVolumesPurge(Verb verb, MasterClient master, List<NamedVolumeRo
         return new OwnVolumesPurge(verb, master, List.of());
     }
 
-    /** Selects the volumes of a workload that exists. */
+    /** Selects the volumes of an existing workload that owns volumes. */
     public static OwnVolumesPurge ofWorkload(Verb verb, MasterClient master, String kind, String id) {
-        var served = kind.equals("pod") ? "service" : kind;
-        if (!served.equals("service") && !served.equals("engine")) {
-            return none(verb, master);
-        }
         var described = master.get(
-                        MasterClient.path(SchedulerDescription.WORKLOADS_PATH, served, id) + "?view=definition")
+                        MasterClient.path(SchedulerDescription.WORKLOADS_PATH, kind, id) + "?view=definition")
                 .json();
         if (described.path("converted").asBoolean(true)) {
             return none(verb, master);
         }
         boolean named = TaskFields.volumeNames(described.path("complete")).anyMatch(new OwnVolumes(id)::includes);
-        if (served.equals("service") && named) {
+        if (id.startsWith("/") && named) {
             requireAdopted(master, id);
         }
         var role = described.at("/complete/role").asText("*");
         return select(verb, master, volume -> volume.role().equals(role) && belongsTo(volume, id));
     }
 
-    /** Selects the volumes of several services. */
-    public static OwnVolumesPurge ofServices(Verb verb, MasterClient master, List<String> ids) {
+    /** Selects the volumes of several such workloads. */
+    public static OwnVolumesPurge ofAll(Verb verb, MasterClient master, String kind, List<String> ids) {
         return new OwnVolumesPurge(
                 verb,
                 master,
                 ids.stream()
-                        .flatMap(id -> ofWorkload(verb, master, "service", id).volumes.stream())
+                        .flatMap(id -> ofWorkload(verb, master, kind, id).volumes.stream())
                         .toList());
     }
 

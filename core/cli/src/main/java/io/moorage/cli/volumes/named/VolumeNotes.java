@@ -36,7 +36,7 @@ public record VolumeNotes(Verb verb, List<NamedVolumeRow> volumes, Predicate<Vol
                 == 0) {
             return new VolumeNotes(verb, List.of());
         }
-        var path = MasterClient.path(SchedulerDescription.WORKLOADS_PATH, kind.equals("pod") ? "service" : kind, id);
+        var path = MasterClient.path(SchedulerDescription.WORKLOADS_PATH, kind, id);
         var definition = master.get(path + "?view=definition").json().path("complete");
         var declared = ofDefinition(verb, master, definition.path("role").asText("*"), definition);
         Predicate<VolumeUser> same = user ->

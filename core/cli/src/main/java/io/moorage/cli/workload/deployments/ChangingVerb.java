@@ -8,8 +8,9 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.Actions;
 import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.RolloutFollower;
 import io.moorage.cli.workload.kind.Workload;
-import io.moorage.cli.workload.service.Deployable;
+import io.moorage.cli.workload.kind.WorkloadReport;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,9 +33,6 @@ abstract class ChangingVerb extends AskingVerb {
         this.command = command;
     }
 
-    /** Sends the request and returns the line to print. */
-    abstract String change(Deployable workload, boolean force);
-
     JsonNode arguments() {
         return Json.object();
     }
@@ -54,11 +52,11 @@ abstract class ChangingVerb extends AskingVerb {
         if (changeTask(target, options.force())) {
             return ExitCode.OK;
         }
-        if (!(target instanceof Deployable workload)) {
-            Actions.supporting(master(), target, command).run(this, command, arguments(), options, yes);
-            return ExitCode.OK;
-        }
-        workload.change(this, options, () -> change(workload, options.force()));
+        var run = Actions.supporting(master(), target, command).perform(this, command, arguments(), options, yes);
+        answer(
+                target instanceof WorkloadReport before && before.replacesTasks()
+                        ? RolloutFollower.followChange(this, before, options).output(this, "run")
+                        : run);
         return ExitCode.OK;
     }
 }

@@ -8,8 +8,6 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.FieldDiff;
-import io.moorage.cli.workload.service.Deployable;
-import io.moorage.cli.workload.service.History;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -39,16 +37,9 @@ public final class DiffVerb extends AskingVerb {
     @Override
     protected ExitCode run() {
         var workload = new WorkloadResolver(master()).find(id);
-        if (workload instanceof Deployable deployable) {
-            var history = History.read(deployable);
-            var before = history.find(from);
-            var after = history.find(to);
-            print(before.path("version"), after.path("version"), history.diff(before, after), after.path("definition"));
-        } else {
-            var both = new Versions(master(), workload).diff(from, to);
-            var after = both.path("after");
-            print(both.path("from"), both.path("to"), FieldDiff.ofComplete(both.path("before"), after), after);
-        }
+        var both = new Versions(master(), workload).diff(from, to);
+        var after = both.path("after");
+        print(both.path("from"), both.path("to"), FieldDiff.ofComplete(both.path("before"), after), after);
         return ExitCode.OK;
     }
 

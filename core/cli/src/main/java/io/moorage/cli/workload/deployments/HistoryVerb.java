@@ -1,14 +1,17 @@
 package io.moorage.cli.workload.deployments;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.workload.WorkloadResolver;
-import io.moorage.cli.workload.service.Deployable;
-import io.moorage.cli.workload.service.History;
+import io.moorage.cli.workload.kind.FieldDiff;
+import io.moorage.cli.workload.kind.WorkloadReport;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -27,60 +30,48 @@ public final class HistoryVerb extends AskingVerb {
     @Override
     protected ExitCode run() {
         var workload = new WorkloadResolver(master()).find(id);
-        if (!(workload instanceof Deployable deployable)) {
-            print(new Versions(master(), workload).list());
+        var history = new Versions(master(), workload).list();
+        if (json()) {
+            var own = workload instanceof WorkloadReport report
+                    ? report.client().output("history", report.id())
+                    : Optional.<ObjectNode>empty();
+            answer(own.isPresent() ? own.get() : history);
             return ExitCode.OK;
         }
-        var history = History.read(deployable);
-        answer(history.json());
-        var table = new Table("#", "VERSION", "OUTCOME", "INSTANCES", "CHANGED");
-        var versions = history.versions();
+        var versions = Json.elements(history.path("versions"));
+        var table = new Table("#", "VERSION", "CREATED", "AUTHOR", "OUTCOME", "CHANGED");
         for (int i = 0; i < versions.size(); i++) {
             var version = versions.get(i);
             table.row(
                     Integer.toString(i),
                     version.path("version").asText(),
+                    version.has("at") ? ago(version.path("at")) : "",
+                    version.path("author").asText(),
                     version.path("outcome").asText(),
-                    version.at("/definition/instances")
-                            .asText(version.at("/definition/scaling/instances").asText()),
-                    i + 1 < versions.size() ? changes(history, versions.get(i + 1), version) : "");
+                    i + 1 < versions.size() ? changes(versions.get(i + 1), version) : "");
         }
         say(table);
         versions.stream()
                 .filter(version -> version.has("failure"))
                 .findFirst()
-                .ifPresent(version ->
-                        say("Latest failure: " + version.get("failure").asText()));
+                .ifPresent(version -> say("Latest failure: " + version.get("failure").asText()));
         return ExitCode.OK;
     }
 
-    private void print(JsonNode history) {
-        answer(history);
-        var table = new Table("#", "VERSION", "CREATED", "AUTHOR", "CHANGED");
-        int number = 0;
-        for (var version : history.path("versions")) {
-            var changed = Json.texts(version.path("changed"));
-            table.row(
-                    Integer.toString(number++),
-                    version.path("version").asText(),
-                    version.has("at") ? ago(version.path("at")) : "",
-                    version.path("author").asText(),
-                    changed.stream()
-                            .limit(FIELDS_MAX)
-                            .collect(Collectors.joining(", ", "", changed.size() > FIELDS_MAX ? ", ..." : "")));
-        }
-        say(table);
-    }
-
-    private String changes(History history, JsonNode before, JsonNode after) {
-        var diff = history.diff(before, after);
-        return diff.isEmpty()
+    /** Returns the changed fields, with the changed files in place of an uploaded directory. */
+    private String changes(JsonNode before, JsonNode after) {
+        var fields = Json.texts(after.path("changed"));
+        var diff = FieldDiff.ofComplete(before.path("definition"), after.path("definition"));
+        return fields.isEmpty()
                 ? "(restart)"
-                : diff.stream()
+                : fields.stream()
                         .limit(FIELDS_MAX)
-                        .map(entry -> ChangedFiles.of(master(), entry, after.path("definition"))
+                        .map(field -> diff.stream()
+                                .filter(entry -> (entry.path() + ".").matches(Pattern.quote(field) + "[.\\[].*"))
+                                .flatMap(entry -> ChangedFiles.of(master(), entry, after.path("definition")).stream())
                                 .map(ChangedFiles::summary)
-                                .orElse(entry.path()))
-                        .collect(Collectors.joining(", ", "", diff.size() > FIELDS_MAX ? ", ..." : ""));
+                                .reduce((one, other) -> one + ", " + other)
+                                .orElse(field))
+                        .collect(Collectors.joining(", ", "", fields.size() > FIELDS_MAX ? ", ..." : ""));
     }
 }

@@ -3,7 +3,6 @@ package io.moorage.cli.workload.deployments;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.Workload;
-import io.moorage.cli.workload.service.Deployable;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -12,12 +11,6 @@ import picocli.CommandLine.Command;
 public final class RestartVerb extends ChangingVerb {
     public RestartVerb(Surroundings surroundings) {
         super(surroundings, "restart");
-    }
-
-    @Override
-    String change(Deployable workload, boolean force) {
-        workload.check(command, workload.restart(force));
-        return "Restarting %s.".formatted(workload.id());
     }
 
     @Override

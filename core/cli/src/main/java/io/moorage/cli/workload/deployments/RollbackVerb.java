@@ -3,8 +3,6 @@ package io.moorage.cli.workload.deployments;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.workload.service.Deployable;
-import io.moorage.cli.workload.service.History;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,16 +24,5 @@ public final class RollbackVerb extends ChangingVerb {
         var arguments = Json.object();
         to.ifPresent(version -> arguments.put("to", version));
         return arguments;
-    }
-
-    @Override
-    String change(Deployable workload, boolean force) {
-        var history = History.read(workload);
-        var version = to.map(history::find)
-                .orElseGet(history::rollbackTarget)
-                .path("version")
-                .asText();
-        workload.check(command, workload.services().rollBack(workload.id(), version));
-        return "Rolling %s back to version %s.".formatted(workload.id(), version);
     }
 }

@@ -10,7 +10,9 @@ public record Actions(KindClient kind, String id) {
     /** Returns the actions of a workload, or fails if none has the name of this command. */
     public static Actions supporting(MasterClient master, Workload workload, String command) {
         if (!(workload instanceof SingleTask)) {
-            var actions = new Actions(KindClient.named(master, workload.kind()), workload.id());
+            var actions = new Actions(
+                    workload instanceof WorkloadReport report ? report.client() : KindClient.named(master, workload.kind()),
+                    workload.id());
             if (actions.declared()
                     .path("actions")
                     .valueStream()
@@ -33,18 +35,26 @@ public record Actions(KindClient kind, String id) {
     /** Starts an action, and follows it to its end unless the options detach. Fails if the action does. */
     public void run(Verb verb, String name, JsonNode arguments, ChangeOptions options, boolean confirmed)
             throws InterruptedException {
+        verb.answer(perform(verb, name, arguments, options, confirmed));
+    }
+
+    /** Does the same, and returns the JSON output instead of printing it. */
+    public JsonNode perform(Verb verb, String name, JsonNode arguments, ChangeOptions options, boolean confirmed)
+            throws InterruptedException {
         var failure = "Cannot run '%s' on '%s'.".formatted(name, kind.reference(id));
         var remedy = "Inspect it with 'moor describe %s'.".formatted(kind.reference(id));
         var query = "action=%s&force=%b&confirm=%b".formatted(MasterClient.query(name), options.force(), confirmed);
-        var run = kind.post(id, query, arguments).orFail(failure, remedy).json();
+        var answer = kind.post(id, query, arguments);
+        var run = answer.orFail(failure, kind.remedy(answer, id)).json();
         if (isRunning(run) && !options.detach()) {
             run = new RunFollower(verb, this, run, options.timeout()).await();
         }
         if (run.path("state").asText().equals("FAILED")) {
             throw FailedException.refused(failure, run.path("message").asText(), remedy);
         }
-        verb.say(kind.reference(id) + ": " + run.path("message").asText());
-        verb.answer(run);
+        var message = run.path("message").asText();
+        verb.say(id.startsWith("/") && message.contains(id) ? message : kind.reference(id) + ": " + message);
+        return run;
     }
 
     static boolean isRunning(JsonNode run) {

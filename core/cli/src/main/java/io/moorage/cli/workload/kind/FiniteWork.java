@@ -84,7 +84,7 @@ public final class FiniteWork implements NativeRun.Outcome {
             }
             request.verb().warn("'%s' cannot be placed on any agent. %s".formatted(id, why));
         });
-        return KindRun.await(request, kind, id, RunHooks.NONE);
+        return KindRun.await(request, kind, id);
     }
 
     private JsonNode reportEarlier(WorkloadReport work) {

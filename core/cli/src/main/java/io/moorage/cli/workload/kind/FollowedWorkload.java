@@ -24,7 +24,7 @@ public record FollowedWorkload(MasterClient master, Workload target) {
         if (report.isEmpty()) {
             return Optional.of("'%s' was removed.".formatted(target.id()));
         }
-        if (target.plugin().equals("service")) {
+        if (target.replacesTasks()) {
             // One whose deployment has failed still restarts its instances, and one that has finished is reported as
             // ready.
             return report.filter(one -> one.client().listedStatus(target.id()).equals("succeeded"))

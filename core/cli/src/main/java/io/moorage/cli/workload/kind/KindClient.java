@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ExitCode;
@@ -10,7 +11,6 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.command.Verb;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -77,10 +77,54 @@ public record KindClient(MasterClient master, String name, String plugin, String
     }
 
     public Optional<WorkloadReport> find(String id) {
+        return find(id, "?include=rollout");
+    }
+
+    /** Finds a workload with the lines that are expensive to report. */
+    public Optional<WorkloadReport> findWithDetails(String id) {
+        return find(id, "?include=rollout&include=details");
+    }
+
+    /** Finds the workload that a definition of this kind has created. Its plugin may report it under another kind. */
+    public Optional<WorkloadReport> findDefined(String id) {
+        return find(id).or(() -> all(master, loading -> {}).stream()
+                .filter(other -> other.plugin.equals(plugin) && !other.name.equals(name))
+                .flatMap(other -> other.find(id).stream())
+                .filter(report -> report.definedAs().equals(name))
+                .findFirst());
+    }
+
+    /** Returns the entries of the list {@code tasks} or {@code deployments}. A plugin from an earlier release has none. */
+    public List<JsonNode> entries(String view) {
+        var answer = view("", view);
+        return answer.invalid()
+                ? List.of()
+                : Json.elements(answer.orFail("Cannot list the %s of kind '%s'.".formatted(view, name), REMEDY)
+                        .json()
+                        .path(view));
+    }
+
+    /** Returns the kind's own JSON output of a command, for one workload or, with an empty ID, for all. */
+    public Optional<ObjectNode> output(String command, String id) {
+        var answer = view(id, "output&command=" + command);
+        return answer.invalid() || answer.notFound()
+                ? Optional.empty()
+                : answer.orFail("Cannot read '%s'.".formatted(reference(id)), REMEDY)
+                        .json()
+                        .optional("output")
+                        .map(ObjectNode.class::cast);
+    }
+
+    /** Returns the warnings about a workload, which need not exist in a dry run. */
+    public List<String> warnings(String id, boolean dryRun) {
+        return DnsNames.warningsIn(view(id, "warnings&dryRun=" + dryRun).json());
+    }
+
+    private Optional<WorkloadReport> find(String id, String query) {
         if (path(id).equals(path(""))) {
             return Optional.empty();
         }
-        return Optional.of(master.get(path(id)))
+        return Optional.of(master.get(path(id) + query))
                 .filter(answer -> !answer.notFound())
                 .map(answer -> answer.orFail("Cannot read '%s'.".formatted(reference(id)), REMEDY))
                 .map(answer -> new WorkloadReport(this, answer.json()));
@@ -133,7 +177,8 @@ public record KindClient(MasterClient master, String name, String plugin, String
 
     public Answer submit(JsonNode definition, boolean dryRun, boolean force, boolean replace) {
         return master.post(
-                path("") + "?dryRun=%b&force=%b&replace=%b".formatted(dryRun, force, replace), Optional.of(definition));
+                path("") + "?dryRun=%b&force=%b&replace=%b&include=rollout".formatted(dryRun, force, replace),
+                Optional.of(definition));
     }
 
     JsonNode scale(String id, Optional<String> component, int count, boolean force) {
@@ -142,25 +187,10 @@ public record KindClient(MasterClient master, String name, String plugin, String
         return changed(master.post(path(id) + "?force=" + force, Optional.of(body)), "scale", id);
     }
 
-    /** Has the workload that runs a task replace it. Returns false if this kind has no such task. */
-    public boolean replace(Verb verb, String task, boolean force) {
-        // Most kinds begin a task's ID with that of its workload, which spares requests.
-        var owner = list().stream()
-                .sorted(Comparator.comparing(workload -> !task.startsWith(workload.id())))
-                .flatMap(workload -> find(workload.id()).stream())
-                .filter(workload ->
-                        workload.json().path("tasks").findValuesAsText("id").contains(task))
-                .findFirst();
-        owner.ifPresent(workload -> {
-            var query = "?replace=%s&force=%b".formatted(MasterClient.query(task), force);
-            verb.answer(changed(
-                    master.post(path(workload.id()) + query, Optional.of(Json.object())),
-                    "replace a task of",
-                    workload.id()));
-            verb.say("%s %s. %s starts another task if it still needs one."
-                    .formatted(force ? "Killing" : "Draining", task, workload.label()));
-        });
-        return owner.isPresent();
+    /** Has a workload replace one of its tasks. */
+    public JsonNode replace(String id, String task, boolean force) {
+        var query = "replace=%s&force=%b".formatted(MasterClient.query(task), force);
+        return changed(post(id, query, Json.object()), "replace a task of", id);
     }
 
     /** Removes a workload and prints the result. */
@@ -190,8 +220,16 @@ public record KindClient(MasterClient master, String name, String plugin, String
     private JsonNode changed(Answer answer, String action, String id) {
         return answer.orFail(
                         "Cannot %s '%s'.".formatted(action, reference(id)),
-                        "Inspect it with 'moor describe %s'.".formatted(reference(id)))
+                        remedy(answer, id))
                 .json();
+    }
+
+    /** Returns what to do about a rejected change. */
+    String remedy(Answer answer, String id) {
+        return (answer.conflict() && answer.json().has("deployments")
+                        ? "Wait for the current deployment ('moor describe %s'), or override it with --force."
+                        : "Inspect it with 'moor describe %s'.")
+                .formatted(reference(id));
     }
 
     private String path(String id) {

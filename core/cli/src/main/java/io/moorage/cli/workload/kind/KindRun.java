@@ -19,15 +19,18 @@ public final class KindRun implements Submission {
     private final KindClient kind;
     private final VolumeCommands volumes;
     private final boolean needsSibling;
-    private final RunHooks hooks;
     private final Set<String> warned = new HashSet<>();
     private String id;
+
+    /** The submitted version of a workload that has a rollout. */
+    private String version = "";
+
+    private Optional<WorkloadReport> earlier = Optional.empty();
 
     /** Whether the workload was absent before the first attempt to submit it. */
     private Optional<Boolean> isNew = Optional.empty();
 
-    public KindRun(MasterClient master, RunRequest request, RunHooks hooks) {
-        this.hooks = hooks;
+    public KindRun(MasterClient master, RunRequest request) {
         this.request = request;
         verb = request.verb();
         definition = request.definition();
@@ -60,19 +63,29 @@ public final class KindRun implements Submission {
                 .put("id", id)
                 .put("exists", current.isPresent())
                 .put("validated", !needsSibling);
-        hooks.warn(id);
         return FieldDiff.print(verb, (current.isPresent() ? "~ " : "+ ") + kind.reference(id), diff, json);
     }
 
     @Override
     public void submit() {
         if (isNew.isEmpty()) {
-            isNew = Optional.of(stored().isEmpty());
+            earlier = kind.find(id);
+            isNew = Optional.of(earlier.isEmpty());
         } else if (isNew.get() && stored().isPresent()) {
-            printSubmitted(true);
+            submittedOtherwise(true);
             return;
         }
-        printSubmitted(send(false).path("created").asBoolean());
+        var result = send(false);
+        version = result.path("version").asText();
+        printSubmitted(result.path("created").asBoolean());
+    }
+
+    /** Reports a submission that was sent in another way, or whose response was lost. */
+    public void submittedOtherwise(boolean created) {
+        earlier = kind.find(id);
+        version = earlier.flatMap(WorkloadReport::rollout).map(Rollout::version).orElse("");
+        printSubmitted(created);
+        kind.warnings(id, false).stream().filter(warned::add).forEach(verb::warn);
     }
 
     /** Returns the definition that the master has stored. */
@@ -80,22 +93,24 @@ public final class KindRun implements Submission {
         return kind.find(id).map(found -> found.json().path("definition"));
     }
 
-    /** Reports a submission, which may also have been sent in another way. */
-    public void printSubmitted(boolean created) {
+    private void printSubmitted(boolean created) {
         verb.say("%s %s.".formatted(created ? "Created" : "Updated", kind.reference(id)));
         if (created) {
             volumes.warnOfKept(id, definition.json());
         }
-        hooks.warn(id);
     }
 
     @Override
     public JsonNode await() throws InterruptedException {
-        return await(request, kind, id, hooks);
+        if (version.isEmpty()) {
+            return await(request, kind, id);
+        }
+        var goal = new RolloutFollower.Goal(version, false, request.watch(), 0);
+        return RolloutFollower.followRun(request, kind, id, earlier, goal).stableJson();
     }
 
     /** Follows a submitted workload by its report, unless detached. */
-    public static JsonNode await(RunRequest request, KindClient kind, String id, RunHooks hooks)
+    public static JsonNode await(RunRequest request, KindClient kind, String id)
             throws InterruptedException {
         var verb = request.verb();
         if (request.options().detach()) {
@@ -103,8 +118,7 @@ public final class KindRun implements Submission {
             return kind.get(id).json();
         }
         var workload =
-                ReportFollower.awaitReady(verb, kind, id, request.options().timeout(), () -> hooks.onHold(id), hooks);
-        workload.suspension().ifPresentOrElse(verb::say, () -> hooks.finish(id));
+                ReportFollower.awaitReady(verb, kind, id, request.options().timeout(), () -> false);
         if (!workload.json().has("result")) {
             workload.usage().forEach(verb::say);
         }
@@ -119,7 +133,7 @@ public final class KindRun implements Submission {
                         "Fix the error above and retry.")
                 .json();
         id = result.path("id").asText(id);
-        Json.texts(result.path("warnings")).stream().filter(warned::add).forEach(verb::warn);
+        DnsNames.warningsIn(result).stream().filter(warned::add).forEach(verb::warn);
         return result;
     }
 }

@@ -5,25 +5,37 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
+import java.time.Instant;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** A table of workloads, with the field that holds its rows in the JSON output. */
 public record Listing(String field, List<JsonNode> rows, Table table) {
+    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z");
+
     /** Prints the listings that have rows, or else the given line. */
     public static void print(Verb verb, List<Listing> listings, String ifEmpty) {
         var json = Json.object();
         var tables = new StringJoiner("\n").setEmptyValue(ifEmpty + "\n");
         for (var listing : listings) {
             json.withArrayProperty(listing.field).addAll(listing.rows);
-            if (!listing.rows.isEmpty()) {
+            if (!listing.table.isEmpty()) {
                 tables.add(listing.table.toString());
             }
         }
         verb.answer(json);
         verb.say(tables);
+    }
+
+    /** Returns the lists in a kind's own JSON output. */
+    public static List<Listing> ofOutput(JsonNode output) {
+        return output.propertyStream()
+                .map(field -> new Listing(field.getKey(), Json.elements(field.getValue()), new Table()))
+                .toList();
     }
 
     public static <T> List<T> orEmpty(Supplier<List<T>> request, Consumer<FailedException> failed) {
@@ -33,5 +45,10 @@ public record Listing(String field, List<JsonNode> rows, Table table) {
             failed.accept(e);
             return List.of();
         }
+    }
+
+    /** Shows each time in a text that a kind has reported as "5 min ago". */
+    static String withRelativeTimes(String text, Instant now) {
+        return TIME.matcher(text).replaceAll(time -> Words.relative(time.group(), now));
     }
 }

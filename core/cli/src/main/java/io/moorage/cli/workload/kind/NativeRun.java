@@ -5,15 +5,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.volumes.named.VolumeNotes;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Units;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -178,12 +181,9 @@ public final class NativeRun implements Submission {
     @Override
     public JsonNode await() throws InterruptedException {
         var role = response.path("role").asText("*");
-        var result = outcome.await(new Submitted(
-                kind,
-                id(),
-                response.path("created").asBoolean(),
-                changed,
-                complete().put("role", role)));
+        var submitted = new Submitted(
+                kind, id(), response.path("created").asBoolean(), changed, complete().put("role", role));
+        var result = response.has("version") ? awaitRollout(submitted) : outcome.await(submitted);
         VolumeNotes.ofDefinition(verb, kind.master(), role, definition.json()).warnOfProblems();
         return result;
     }
@@ -212,6 +212,38 @@ public final class NativeRun implements Submission {
         return scheduled.filter(any -> sameOwner);
     }
 
+    private JsonNode awaitRollout(Submitted submitted) throws InterruptedException {
+        submitted.neverFits().ifPresent(why -> {
+            throw FailedException.refused(
+                    "'%s' cannot be placed on any agent.".formatted(id()),
+                    why,
+                    "Request fewer resources and retry, or add a larger agent. To remove it, run 'moor rm %s'."
+                            .formatted(id()));
+        });
+        var complete = submitted.complete();
+        // A check shows sooner than the watch whether a task works.
+        boolean checked = Definition.tasks(complete).stream()
+                .anyMatch(task -> task.path("health").isObject() || task.path("ready").isObject());
+        var watch = request.requestedWatch().orElse(checked || !changed ? Duration.ZERO : request.watch());
+        var options = Units.duration(complete.at("/update/timeout").asText())
+                .filter(deadline -> changed && !submitted.created())
+                .map(request.options()::outlasting)
+                .orElse(request.options());
+        var goal = new RolloutFollower.Goal(
+                response.path("version").asText(),
+                changed,
+                watch,
+                changed ? complete.at("/update/failures").asInt() : 0);
+        var current = new Outage(kind.master(), options.timeout(), verb::say).bridge(() -> kind.findDefined(id()));
+        return RolloutFollower.followRun(
+                        request.withOptions(options),
+                        current.map(WorkloadReport::client).orElse(kind),
+                        id(),
+                        current.filter(any -> !submitted.created()),
+                        goal)
+                .output(verb, "run");
+    }
+
     private ObjectNode complete() {
         return BundledFields.find(definition.json().path("kind").asText())
                 .map(table -> table.read(definition.json(), new Problems(Dialect.NATIVE))
@@ -219,22 +251,26 @@ public final class NativeRun implements Submission {
                 .orElseGet(Json::object);
     }
 
-    /** Returns {@code KIND:ID} as the master spells it, once the definition has been validated or submitted. */
-    public String reference() {
+    public KindClient kind() {
+        return kind;
+    }
+
+    private String reference() {
         return kind.reference(id());
     }
 
-    private String id() {
+    /** Returns the ID as the master spells it, once the definition has been validated or submitted. */
+    public String id() {
         return response.path("id").asText(definition.id());
     }
 
     private void printWarnings() {
-        Json.texts(response.path("warnings")).forEach(verb::warn);
+        DnsNames.warningsIn(response).forEach(verb::warn);
     }
 
     private JsonNode send(JsonNode json, boolean dryRun) {
         var answer = kind.put(
-                "dryRun=%b&force=%b&takeOver=%b%s"
+                "dryRun=%b&force=%b&takeOver=%b&include=rollout%s"
                         .formatted(dryRun, request.options().force(), request.takeOver(), request.volumeSharing()),
                 json);
         var remedy = answer.conflict() && answer.json().has("deployments")

@@ -17,12 +17,10 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
 
     private final KindClient kind;
     private final Predicate<String> isFinal;
-    private BooleanSupplier stayedUp = () -> true;
     private final long startedAt = System.nanoTime();
     private long printedAt = startedAt;
     private boolean finite;
     private boolean advised;
-    private boolean watching;
     private boolean done;
     private String progress = "";
     private Causes causes = Causes.NONE;
@@ -37,16 +35,8 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
     public static WorkloadReport awaitReady(
             Verb verb, KindClient kind, String id, Duration timeout, BooleanSupplier onHold)
             throws InterruptedException {
-        return awaitReady(verb, kind, id, timeout, onHold, RunHooks.NONE);
-    }
-
-    /** The same, but a workload that is ready is followed further until the hooks say that it has stayed up. */
-    static WorkloadReport awaitReady(
-            Verb verb, KindClient kind, String id, Duration timeout, BooleanSupplier onHold, RunHooks hooks)
-            throws InterruptedException {
         Predicate<String> isFinal = state -> state.matches("ready|succeeded|failed") || onHold.getAsBoolean();
         var follower = new ReportFollower(verb, kind, id, timeout, isFinal);
-        follower.stayedUp = () -> hooks.stayedUp(id);
         var workload = follower.await().orElseGet(() -> kind.get(id));
         if (workload.state().equals("failed") && workload.json().has("result")) {
             throw workload.failure();
@@ -59,7 +49,7 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
                             + (stderr.isEmpty()
                                     ? failed.map(Sandbox::lastLines).orElse("")
                                     : "\nLast lines of stderr:\n  " + String.join("\n  ", stderr)),
-                    workload.kind().equals("pool")
+                    workload.json().path("tasks").isEmpty()
                             ? "Correct the definition and run it again, or remove it with 'moor rm %s'."
                                     .formatted(workload.label())
                             : "Read the output with 'moor logs %s --stderr'.".formatted(workload.label()));
@@ -71,17 +61,13 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
     @Override
     protected Optional<WorkloadReport> read() {
         var found = kind.find(id);
-        watching = found.isPresent() && found.get().state().equals("ready") && !stayedUp.getAsBoolean();
         // The test may ask the master, and only this method is repeated after a failover.
-        done = !watching && (found.isEmpty() || isFinal.test(found.get().state()));
+        done = found.isEmpty() || isFinal.test(found.get().state());
         return found;
     }
 
     @Override
     protected Step update(Optional<WorkloadReport> found, Duration idle) {
-        if (watching) {
-            return Step.PROGRESS;
-        }
         if (done) {
             return Step.DONE;
         }

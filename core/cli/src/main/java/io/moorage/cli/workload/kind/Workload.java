@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The target of a workload command: a workload of any kind, or one task. {@link WorkloadReport} serves every kind, and a
- * {@link BundledKind} has its own implementation. A command that does not apply fails with {@link #unsupported}.
+ * The target of a workload command: a workload of any kind, or one task. {@link WorkloadReport} serves every kind.
+ * A command that does not apply fails with {@link #unsupported}.
  */
 public interface Workload {
     /** Following a task takes a connection and a thread. */
@@ -34,6 +34,11 @@ public interface Workload {
 
     /** Returns whether several logs are in one task's sandbox, so that only {@link #sandboxes} can list them. */
     default boolean sharesSandboxes() {
+        return false;
+    }
+
+    /** Returns whether its tasks are meant to keep running, and are replaced by versions. */
+    default boolean replacesTasks() {
         return false;
     }
 
@@ -64,7 +69,8 @@ public interface Workload {
         return false;
     }
 
-    default void remove(Verb verb, boolean purge, boolean detach) throws InterruptedException {
+    /** Removes the workload. With {@code force}, its kind does not wait for what would delay that. */
+    default void remove(Verb verb, boolean purge, boolean detach, boolean force) throws InterruptedException {
         throw unsupported("rm");
     }
 

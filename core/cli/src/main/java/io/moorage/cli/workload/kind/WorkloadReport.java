@@ -2,20 +2,22 @@ package io.moorage.cli.workload.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.explain.causes.PlacementPrinter;
+import io.moorage.cli.explain.causes.SecretWaits;
 import io.moorage.cli.explain.causes.WaitingWork;
+import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
-import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.volumes.VolumeCommands;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,18 +27,40 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A workload of any kind, as its plugin reports it. */
-public class WorkloadReport implements Workload {
+public final class WorkloadReport implements Workload {
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
 
     private final KindClient client;
     private final JsonNode json;
 
+    /** Whether the user has named the kind, so that the JSON output keeps the shape that all kinds share. */
+    private final boolean qualified;
+
     public WorkloadReport(KindClient client, JsonNode json) {
+        this(client, json, false);
+    }
+
+    private WorkloadReport(KindClient client, JsonNode json, boolean qualified) {
+        this.qualified = qualified;
         this.client = client;
         this.json = json;
     }
 
-    public static Listing listing(List<WorkloadReport> workloads) {
+    /** Returns a table for each kind that has columns, and then one for the others. */
+    public static List<Listing> listings(List<WorkloadReport> workloads, Instant now) {
+        var listings = new ArrayList<Listing>();
+        workloads.stream()
+                .filter(one -> one.json.has("columns"))
+                .collect(Collectors.groupingBy(WorkloadReport::kind, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(ofKind -> listings.add(new Listing(
+                        "workloads", ofKind.stream().map(WorkloadReport::json).toList(), columns(ofKind, now))));
+        listings.add(listing(
+                workloads.stream().filter(one -> !one.json.has("columns")).toList()));
+        return listings;
+    }
+
+    private static Listing listing(List<WorkloadReport> workloads) {
         var table = new Table("WORKLOAD", "KIND", "STATE", "READY", "ROLE");
         for (var one : workloads) {
             table.row(
@@ -58,20 +82,8 @@ public class WorkloadReport implements Workload {
                 "workloads", workloads.stream().map(WorkloadReport::json).toList(), table);
     }
 
-    /** Returns a listing for each kind that declares columns, and then one for all others. */
-    public static List<Listing> listings(List<WorkloadReport> workloads) {
-        var byKind = workloads.stream()
-                .filter(one -> one.json.has("columns"))
-                .collect(Collectors.groupingBy(WorkloadReport::kind, LinkedHashMap::new, Collectors.toList()));
-        var own = byKind.values().stream()
-                .map(same -> new Listing(
-                        "workloads", same.stream().map(WorkloadReport::json).toList(), columns(same)));
-        var others = workloads.stream().filter(one -> !one.json.has("columns")).toList();
-        return Stream.concat(own, Stream.of(listing(others))).toList();
-    }
-
     /** Returns the table of workloads that have the same columns. */
-    public static Table columns(List<WorkloadReport> workloads) {
+    public static Table columns(List<WorkloadReport> workloads, Instant now) {
         var titles = workloads.stream()
                 .flatMap(one -> one.json.path("columns").propertyStream())
                 .map(Map.Entry::getKey)
@@ -79,7 +91,8 @@ public class WorkloadReport implements Workload {
                 .toList();
         var table = new Table(titles.toArray(String[]::new));
         workloads.forEach(one -> table.row(titles.stream()
-                .map(title -> one.json.path("columns").path(title).asText())
+                .map(title -> Listing.withRelativeTimes(
+                        one.json.path("columns").path(title).asText(), now))
                 .toArray(String[]::new)));
         return table;
     }
@@ -118,45 +131,74 @@ public class WorkloadReport implements Workload {
         return client.reference(id());
     }
 
-    public boolean scalable() {
-        return list("components").stream()
-                .anyMatch(part -> part.path("scalable").asBoolean());
+    /** Returns the ID if the kind has a summary of its own, and otherwise the label. */
+    public String name() {
+        return json.has("summary") ? id() : label();
+    }
+
+    /** Returns the kind of the definition that creates this workload. */
+    public String definedAs() {
+        return json.path("definedAs").asText(kind());
+    }
+
+    public WorkloadReport qualified() {
+        return new WorkloadReport(client, json, true);
+    }
+
+    public Optional<Rollout> rollout() {
+        return json.optional("rollout").map(Rollout::new);
+    }
+
+    @Override
+    public boolean replacesTasks() {
+        return json.has("rollout");
+    }
+
+    /** Returns what a command prints as JSON: the kind's own output, or else this report. */
+    public JsonNode output(Verb verb, String command) {
+        return verb.json() ? client.output(command, id()).map(JsonNode.class::cast).orElseGet(this::stableJson) : json;
+    }
+
+    /** Returns the report without the rollout, which changes with every read. */
+    JsonNode stableJson() {
+        return json.<ObjectNode>deepCopy().without("rollout");
+    }
+
+    private boolean scalable() {
+        return list("components").stream().anyMatch(part -> part.path("scalable").asBoolean());
+    }
+
+    /** Returns the tasks whose kind reports their host and health. */
+    List<Task> placedTasks() {
+        return list("tasks").stream()
+                .filter(task -> task.has("host"))
+                .map(Task::new)
+                .toList();
     }
 
     @Override
     public void describe(Verb verb) {
+        var detailed = client.findWithDetails(id()).orElse(this);
         var causes = Causes.of(client.master(), kind(), id());
-        verb.answer(causes.addTo(json));
-        verb.say(label() + ": " + progress(causes));
-        verb.say("  role: " + json.path("role").asText());
-        json.optional("owner").ifPresent(owner -> verb.say("  owner: " + owner.asText()));
-        for (var child : list("children")) {
-            var name = child.path("kind").asText() + ":" + child.path("id").asText();
-            verb.say("  child %s: %s (%s)".formatted(name, stateOf(child), readyOf(child)));
+        var stderr = detailed.lastExit().map(Sandbox::errorLines).orElse(List.of());
+        DnsNames.warningsIn(detailed.json).forEach(verb::warn);
+        if (verb.json()) {
+            var output = (ObjectNode) detailed.json;
+            client.output("describe", id()).ifPresent(own -> output.setAll(qualified ? own.remove(List.of("state")) : own));
+            if (replacesTasks()) {
+                stderr.forEach(output.putArray("lastErrorLines")::add);
+            }
+            verb.answer(causes.addTo(output));
+        } else {
+            new Description(verb, detailed).print(causes, stderr);
         }
-        Revocability.of(json).ifPresent(text -> verb.say("  resources: " + text));
-        if (json.has("lifetime") && json.path("definition").has("cpus")) {
-            verb.say("  per task: " + TaskResources.of(json.path("definition")).summary());
-        }
-        Json.texts(json.path("notes")).stream()
-                .filter(note -> !causes.covers(note))
-                .forEach(note -> verb.say("  " + note));
-        usage().forEach(verb::say);
-        var agentName = new Agents(client.master()).names();
-        var tasks = new Table("TASK", "COMPONENT", "STATE", "AGENT");
-        for (var task : list("tasks")) {
-            tasks.row(
-                    task.path("id").asText(),
-                    task.path("component").asText(),
-                    new Task(task).state()
-                            + Revocability.of(task).map(" (%s)"::formatted).orElse(""),
-                    agentName.apply(task.path("agentId").asText()));
-        }
-        verb.say((Object) (tasks.isEmpty() ? "" : "\n" + tasks));
     }
 
     @Override
     public List<Sandbox> sandboxes() {
+        if (replacesTasks()) {
+            return replacedSandboxes();
+        }
         if (json.has("latestRun")) {
             return latestRun().sandboxes();
         }
@@ -201,6 +243,40 @@ public class WorkloadReport implements Workload {
                 result.path("remedy").asText("Read the output with 'moor logs %s --stderr'.".formatted(label())));
     }
 
+    /** A task that is still starting may have no logs yet, so the last one that has ended is more useful. */
+    private List<Sandbox> replacedSandboxes() {
+        var tasks = placedTasks();
+        var started = tasks.stream()
+                .filter(task -> !task.state().matches("staging|starting"))
+                .toList();
+        if (!started.isEmpty() || (!tasks.isEmpty() && lastExit().isEmpty())) {
+            return (started.isEmpty() ? tasks : started)
+                    .stream().map(task -> sandbox(task.json())).toList();
+        }
+        // The list of exits leaves out the tasks that were stopped for a sleep.
+        var history = new PastTasks(client.master()).of(plugin(), id());
+        var last = json.at("/rollout/asleep").asBoolean()
+                ? history.lastExit().stream().map(history::sandbox).toList()
+                : List.<Sandbox>of();
+        return !last.isEmpty()
+                ? last
+                : List.of(lastExit()
+                        .orElseThrow(() -> FailedException.refused(
+                                "No logs for '%s'.".formatted(name()),
+                                "It has no running or finished tasks.",
+                                "Run 'moor explain %s' to see why it is waiting.".formatted(name()))));
+    }
+
+    private Optional<Sandbox> lastExit() {
+        return json.at("/rollout/exits").valueStream().findFirst().map(this::sandbox);
+    }
+
+    /** Prefers running tasks to those that have finished, such as init containers. */
+    @Override
+    public List<Sandbox> sandboxesToBrowse() {
+        return replacesTasks() && !running().isEmpty() ? running() : sandboxes();
+    }
+
     public List<Sandbox> sandboxes(String taskState) {
         return list("tasks").stream()
                 .filter(task -> task.path("state").asText().equals(taskState))
@@ -223,22 +299,51 @@ public class WorkloadReport implements Workload {
 
     @Override
     public void explain(Verb verb, PlacementPrinter printer) {
-        verb.say(label() + ": " + summary());
-        printer.causes(kind(), id(), (ObjectNode) json);
+        var output = (ObjectNode) (qualified ? json : output(verb, "explain"));
+        verb.say(name() + ": " + (json.has("summary") ? headline() : summary()));
+        var causes = printer.causes(kind(), id(), output);
+        rollout().ifPresentOrElse(known -> explain(printer, known.reasonsBeside(causes), output), () -> explain(printer));
+        verb.answer(output);
+    }
+
+    /** The reasons include those of the waiting work. */
+    private void explain(PlacementPrinter printer, List<String> reasons, ObjectNode output) {
+        printer.sentences(reasons);
+        for (var work : waitingWork()) {
+            printer.secrets(new SecretWaits(client.master()).of(work), output);
+            if (work.waiting() > 0) {
+                var task = json.<ObjectNode>deepCopy().withObjectProperty("definition");
+                Cluster.read(client.master())
+                        .neverFits(task.set("role", json.get("role")))
+                        .ifPresent(never -> {
+                            output.put("neverFits", never);
+                            printer.sentences(List.of("Cannot be placed in the current cluster: " + never));
+                        });
+                output.set("work", work.json());
+                printer.offers(work, output);
+            }
+        }
+    }
+
+    private List<WaitingWork> waitingWork() {
+        return list("waiting").stream()
+                .map(report -> new WaitingWork(
+                        client.plugin(),
+                        ((ObjectNode) report)
+                                .put("frameworkId", report.path("frameworkId").asText(client.frameworkId()))))
+                .toList();
+    }
+
+    private void explain(PlacementPrinter printer) {
         boolean repeated = list("waiting").stream()
                 .anyMatch(
                         report -> message().startsWith(report.at("/sentences/0").asText("\n")));
         printer.sentences(repeated || message().isEmpty() ? List.of() : List.of(message()));
-        for (var waiting : list("waiting")) {
-            if (waiting instanceof ObjectNode report) {
-                var framework = report.path("frameworkId").asText(client.frameworkId());
-                var work = new WaitingWork(client.plugin(), report.put("frameworkId", framework));
-                printer.sentences(List.of(
-                        "%s: %s waiting".formatted(report.path("id").asText(), Words.count(work.waiting(), "task"))));
-                printer.placement(work, report);
-            }
+        for (var work : waitingWork()) {
+            printer.sentences(List.of(
+                    "%s: %s waiting".formatted(work.json().path("id").asText(), Words.count(work.waiting(), "task"))));
+            printer.placement(work, (ObjectNode) work.json());
         }
-        verb.answer(json);
     }
 
     @Override
@@ -249,6 +354,12 @@ public class WorkloadReport implements Workload {
         }
         var result = client.scale(id(), component, count, options.force());
         Json.texts(result.path("warnings")).forEach(verb::warn);
+        if (replacesTasks()) {
+            verb.say("Scaled %s from %d to %d.".formatted(name(), json.path("desired").asInt(), count));
+            var scaled = RolloutFollower.followChange(verb, this, options);
+            verb.answer(qualified ? scaled.stableJson() : scaled.output(verb, "run"));
+            return;
+        }
         verb.say("Scaled %s of %s to %d.".formatted(result.path("component").asText(), label(), count));
         var after = options.detach()
                 ? client.get(id())
@@ -257,13 +368,12 @@ public class WorkloadReport implements Workload {
     }
 
     @Override
-    public void remove(Verb verb, boolean purge, boolean detach) throws InterruptedException {
-        remove(verb, purge, detach, false);
-    }
-
-    /** Removes the workload. With {@code force}, its tasks do not finish their work first. */
     public void remove(Verb verb, boolean purge, boolean detach, boolean force) throws InterruptedException {
+        var notes = client.findWithDetails(id())
+                .map(detailed -> Json.texts(detailed.json.path("afterRemoval")))
+                .orElse(List.of());
         client.remove(verb, id(), purge, force);
+        notes.forEach(verb::say);
         if (!purge) {
             new VolumeCommands(verb, client.master()).reportKept(id());
         }
@@ -288,16 +398,18 @@ public class WorkloadReport implements Workload {
     }
 
     private String shownState() {
+        if (json.has("phase")) {
+            return json.get("phase").asText();
+        }
         if (json.path("paused").asBoolean()) {
             return "paused";
         }
-        return json.path("scaling").asBoolean() ? "scaling" : suspension().isPresent() ? "suspended" : state();
+        return json.path("scaling").asBoolean() ? "scaling" : state();
     }
 
-    Optional<String> suspension() {
-        return kind().matches("service|pod") && state().equals("ready")
-                ? Suspension.notice(id(), json.path("definition"))
-                : Optional.empty();
+    /** Returns the state and the kind's own summary. */
+    String headline() {
+        return shownState() + ", " + counts();
     }
 
     /** Returns the summary and the message. */
@@ -332,7 +444,10 @@ public class WorkloadReport implements Workload {
         return json.path("message").asText();
     }
 
-    private String counts() {
+    String counts() {
+        if (json.has("summary")) {
+            return json.get("summary").asText();
+        }
         return list("components").stream()
                 .map(part -> "%s %d/%d"
                         .formatted(
@@ -342,11 +457,11 @@ public class WorkloadReport implements Workload {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String stateOf(JsonNode child) {
+    static String stateOf(JsonNode child) {
         return child.path("state").asText().toLowerCase(Locale.ROOT);
     }
 
-    private static String readyOf(JsonNode child) {
+    static String readyOf(JsonNode child) {
         return child.path("ready").asInt() + "/" + child.path("desired").asInt();
     }
 
@@ -356,7 +471,7 @@ public class WorkloadReport implements Workload {
                         "  " + item.path(key).asText() + ": " + item.path(value).asText());
     }
 
-    private Sandbox sandbox(JsonNode task) {
+    Sandbox sandbox(JsonNode task) {
         return new Sandbox(
                 client.master(),
                 task.path("frameworkId").asText(client.frameworkId()),

@@ -20,7 +20,7 @@ record KindCommands(Verb verb, KindClient kind) {
     void list(String ifEmpty) {
         var workloads = kind.list();
         var statuses = workloads.stream().map(one -> one.json().path("status")).toList();
-        Listing.print(verb, List.of(new Listing("jobs", statuses, WorkloadReport.columns(workloads))), ifEmpty);
+        Listing.print(verb, List.of(new Listing("jobs", statuses, WorkloadReport.columns(workloads, verb.now()))), ifEmpty);
     }
 
     /** Prints a heading, the causes and the notes of a workload, with the given JSON. */

@@ -73,4 +73,9 @@ public final class PoolVerb extends AskingVerb {
                 .json()
                 .withObjectProperty("complete");
     }
+
+    /** Returns whether a command line starts with this command's name, but names one of the kind's actions. */
+    public static boolean leavesToKind(String... args) {
+        return args[0].equals("pool") && args.length > 2 && args[1].matches("(?!check$)[a-z][a-z-]*");
+    }
 }

@@ -1,0 +1,87 @@
+package io.moorage.cli.workload;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.explain.causes.PlacementPrinter;
+import io.moorage.cli.tasks.client.Sandbox;
+import io.moorage.cli.tasks.client.Task;
+import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.cli.workload.kind.Listing;
+import io.moorage.cli.workload.kind.SingleTask;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A task that its kind lists with its host and health. */
+record ListedTask(KindClient client, Task task) implements SingleTask {
+
+    static List<ListedTask> all(List<KindClient> kinds, Consumer<FailedException> failed) {
+        return kinds.stream()
+                .flatMap(kind -> Listing.orEmpty(() -> kind.entries("tasks"), failed).stream()
+                        .map(json -> new ListedTask(kind, new Task(json))))
+                .toList();
+    }
+
+    String workload() {
+        return task.json().path("workload").asText();
+    }
+
+    @Override
+    public String id() {
+        return task.id();
+    }
+
+    @Override
+    public String label() {
+        return "task %s (on %s)".formatted(id(), task.host());
+    }
+
+    @Override
+    public Sandbox sandbox() {
+        return new Sandbox(client.master(), client.frameworkId(), id(), task.json().path("agentId").asText());
+    }
+
+    @Override
+    public void describe(Verb verb) {
+        verb.say("%s: %s%s".formatted(task.name(), task.state(), task.health().isEmpty() ? "" : ", " + task.health()));
+        verb.say("  id          " + id());
+        verb.say("  workload    " + client.reference(workload()));
+        verb.say("  host        " + task.host() + (task.ports().isEmpty() ? "" : ", port " + task.ports()));
+        verb.say("  started     " + verb.ago(task.json().path("startedAt")));
+        var own = verb.json() ? client.output("tasks", "") : Optional.<ObjectNode>empty();
+        printErrors(
+                verb,
+                own.stream()
+                        .flatMap(output -> output.path("tasks").valueStream())
+                        .filter(one -> one.path("id").asText().equals(id()))
+                        .findFirst()
+                        .orElse(task.json()));
+    }
+
+    @Override
+    public void explain(Verb verb, PlacementPrinter printer) {
+        client.get(workload()).explain(verb, printer);
+    }
+
+    @Override
+    public boolean kill(Verb verb) {
+        return replace(verb, true);
+    }
+
+    @Override
+    public boolean replace(Verb verb, boolean force) {
+        verb.answer(client.replace(workload(), id(), force));
+        verb.say("Stopping %s on %s; %s will start a replacement.".formatted(task.name(), task.host(), workload()));
+        return true;
+    }
+
+    @Override
+    public FailedException unsupported(String command) {
+        return FailedException.refused(
+                cannot(command),
+                "It is a task of '%s', and %s applies only to workloads.".formatted(workload(), command),
+                "Use 'moor %s %s' for the workload, or 'moor kill %s' for this task."
+                        .formatted(command, workload(), task.name()));
+    }
+}
