@@ -46,10 +46,9 @@ record Crew(
         var role = VolumeSpec.roleFor(change.role());
         var task = change.admit(TaskFields.read(json, name -> name.startsWith("CREW_")));
         MemberPort.read(json, change);
-        json.json().put("role", role.value()).put("user", task.user().orElse(null));
-        if (task.options().confined()) {
-            json.json().put("confined", true);
-        }
+        var admitted = TABLE.begin(change.id());
+        TaskFields.writeProgram(admitted, task, lost -> {});
+        json.json().put("role", role.value()).setAll(admitted.retain("user", "confined"));
         return new Crew(
                 role,
                 json.text("head"),

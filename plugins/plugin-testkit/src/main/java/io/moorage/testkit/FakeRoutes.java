@@ -3,20 +3,16 @@ package io.moorage.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.FrameworkInfo;
-import io.moorage.api.discovery.RouteStatus;
 import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.scheduler.SchedulerCall.PublishRoutes;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The routes that a scheduler has published, and the reports of one that serves the catalog. */
+/** The routes that a scheduler has published. */
 final class FakeRoutes {
     final Map<String, RoutedWorkload> published = new TreeMap<>();
-    final List<RouteStatus> reported = new ArrayList<>();
     private final Set<String> unconfirmed = new HashSet<>();
 
     void subscribed() {

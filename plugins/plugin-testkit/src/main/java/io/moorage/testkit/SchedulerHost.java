@@ -31,7 +31,6 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import io.moorage.api.demand.Demand;
-import io.moorage.api.discovery.RouteStatus;
 import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceConnections;
@@ -798,7 +797,7 @@ public final class SchedulerHost {
             case SchedulerCall.AdoptVolume adopt -> volumes.adopt(adopt);
             case SchedulerCall.PublishAddresses published -> addresses.apply(roles.info(), published);
             case SchedulerCall.PublishRoutes published -> routes.apply(roles.info(), published);
-            case SchedulerCall.ReportRoutes report -> routes.reported.addAll(report.workloads());
+            case SchedulerCall.ReportRoutes report -> {}
             case SchedulerCall.ReportDemand demand -> sharing.apply(demand);
             case SchedulerCall.ReportElastic elastic -> sharing.apply(elastic.workload());
             case SchedulerCall.Io wrapped -> perform(wrapped.call());
@@ -1057,15 +1056,13 @@ public final class SchedulerHost {
     }
 
     /**
-     * Returns and clears the reports of a scheduler that serves the catalog.
+     * Delivers the routes of other plugins to a scheduler that serves the catalog.
      *
      * @since 0.6
      */
     @Experimental(since = "0.6")
-    public List<RouteStatus> takeRouteReports() {
-        var reports = List.copyOf(routes.reported);
-        routes.reported.clear();
-        return reports;
+    public void publishRoutes(SchedulerEvent.RoutesPublished event) {
+        deliver(event);
     }
 
     /** Delivers an agent's count of the connections to a service, which must be published with a queue. */
