@@ -119,6 +119,8 @@ class RoutesOfAllKindsTest {
         assertThat(report(second, "a").path("notes").toString())
                 .contains("No requests arrive for 'example.org'", first.equals("service") ? "'/z'" : path(first) + ":z");
 
+        assertThat(report(second, "a").path("message").asText()).contains("No requests arrive");
+
         remove(first, "z");
 
         assertThat(paths(second, "a")).containsExactly("", "/own");

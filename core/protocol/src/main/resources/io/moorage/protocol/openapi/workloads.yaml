@@ -288,6 +288,7 @@ components:
         desired: {type: integer}
         scaling: {type: boolean, description: 'Present if the state is STARTING, but the workload works and only its size changes.'}
         paused: {type: boolean, description: Present if a user has paused the workload.}
+        asleep: {type: boolean, description: Present if a plugin's workload has no tasks until a request wakes it.}
         children: {type: array, items: {$ref: '#/components/schemas/WorkloadChild'}}
         owner: {type: string, description: 'The workload that owns this one, as KIND:ID.'}
         phase: {type: string, description: The kind's own word for the state.}

@@ -41,6 +41,7 @@ public final class Workload {
     private final List<AgentId> unreachable = new ArrayList<>();
     private final Set<AgentId> volumeAgents = new HashSet<>();
     private Optional<State> state = Optional.empty();
+    private Optional<String> fault = Optional.empty();
     private Optional<TaskId> failedTask = Optional.empty();
     private List<Action> actions = List.of();
     private Optional<BiConsumer<Change, TaskId>> replacement = Optional.empty();
@@ -72,6 +73,17 @@ public final class Workload {
     public Workload note(String text) {
         json.withArrayProperty("notes").add(text);
         return this;
+    }
+
+    /**
+     * Adds a lasting fault that does not stop the workload. It is a note, and the first one also follows the message.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload fault(String text) {
+        fault = fault.or(() -> Optional.of(text));
+        return note(text);
     }
 
     /** Marks a workload that works while its size changes. It is shown as scaling instead of starting. */
@@ -525,12 +537,15 @@ public final class Workload {
         if (state() != State.STARTING) {
             json.remove("scaling");
         }
-        return JsonText.object()
+        ObjectNode report = JsonText.object()
                 .put("kind", kind)
                 .put("state", state().name())
                 .put("ready", readyTotal)
                 .put("desired", desiredTotal)
                 .setAll(json);
+        var message = json.path("message").asText();
+        fault.ifPresent(text -> report.put("message", message.isEmpty() ? text : message.replaceFirst("\\.?$", ". ") + text));
+        return report;
     }
 
     private ObjectNode add(String array) {

@@ -77,7 +77,7 @@ public final class RoutePublisher {
         var status = statuses.get(id);
         if (status != null) {
             status.urls().forEach(url -> report.endpoint("url", url));
-            status.problems().forEach(report::note);
+            status.problems().forEach(report::fault);
             if (status.urls().isEmpty() && status.problems().isEmpty()) {
                 report.note("No proxy serves its routes. Start one with 'moor proxy'.");
             }

@@ -277,13 +277,15 @@ public final class Discovery {
             replanHeld();
         }
         var view = engine.view(turn);
-        Function<String, Optional<ObjectNode>> writer = id -> published
-                .find(id, turn.caller())
-                .map(held -> held.addQueue(
-                        ingress
-                                ? new IngressJson(held.entry(), turn.caller()).write()
-                                : CatalogJson.write(held.entry(), enforcesAddressLists(call))))
-                .or(() -> AppId.parse(id).flatMap(view::app).map(app -> write(turn, app, ingress, enforcesAddressLists(call))));
+        boolean addressLists = enforcesAddressLists(call);
+        Function<Revisions.Key, Optional<ObjectNode>> writer = key -> key.app().isPresent()
+                ? key.app().flatMap(view::app).map(app -> write(turn, app, ingress, addressLists))
+                : published
+                        .find(key.id(), turn.caller())
+                        .map(held -> held.addQueue(
+                                ingress
+                                        ? new IngressJson(held.entry(), turn.caller()).write()
+                                        : CatalogJson.write(held.entry(), addressLists)));
         return Answer.json(
                 200,
                 page(turn, series, known, writer)
@@ -305,7 +307,7 @@ public final class Discovery {
         return scaler.addTo(json, app, turn.now());
     }
 
-    private ObjectNode page(Turn turn, String series, long known, Function<String, Optional<ObjectNode>> writer) {
+    private ObjectNode page(Turn turn, String series, long known, Function<Revisions.Key, Optional<ObjectNode>> writer) {
         var json = JsonText.object();
         var services = json.putArray("services");
         long reached = revisions.latest();
@@ -329,11 +331,11 @@ public final class Discovery {
         return json.put("cursor", series + "." + reached).put("more", reached < revisions.latest());
     }
 
-    private int instanceCount(String id, Requester caller) {
-        return published
-                .find(id, caller)
-                .map(held -> (int) held.addresses().count())
-                .orElseGet(() -> engine.state().instanceCount(new AppId(id)));
+    private int instanceCount(Revisions.Key key, Requester caller) {
+        return key.app()
+                .map(engine.state()::instanceCount)
+                .or(() -> published.find(key.id(), caller).map(held -> (int) held.addresses().count()))
+                .orElse(0);
     }
 
     private static boolean enforcesAddressLists(Call call) {

@@ -21,12 +21,15 @@ final class Revisions implements EngineListener {
     /** The revision of a client that has nothing from this scheduler yet. */
     static final long NONE = -1;
 
-    private final NavigableMap<Long, String> idsByRevision = new TreeMap<>();
+    private final NavigableMap<Long, Key> idsByRevision = new TreeMap<>();
     private final Map<String, Long> revisionsById = new HashMap<>();
     private final Map<TaskId, Long> withdrawals = new HashMap<>();
     private final RouteOwners routes;
     private long latest;
     private long lastRemoval;
+
+    /** The ID of an entry, which is also that of an app unless another plugin has published it. */
+    record Key(String id, Optional<AppId> app) {}
 
     Revisions(Collection<App> apps, RouteOwners routes) {
         this.routes = routes;
@@ -70,7 +73,7 @@ final class Revisions implements EngineListener {
     }
 
     /** Returns the IDs of the entries that changed after a revision, by the revision of their last change. */
-    SortedMap<Long, String> after(long revision) {
+    SortedMap<Long, Key> after(long revision) {
         return idsByRevision.tailMap(revision, false);
     }
 
@@ -84,12 +87,16 @@ final class Revisions implements EngineListener {
     }
 
     void changed(AppId id) {
-        changed(id.value());
+        changed(new Key(id.value(), Optional.of(id)));
     }
 
     void changed(String id) {
-        Optional.ofNullable(revisionsById.put(id, ++latest)).ifPresent(idsByRevision::remove);
-        idsByRevision.put(latest, id);
+        changed(new Key(id, Optional.empty()));
+    }
+
+    private void changed(Key key) {
+        Optional.ofNullable(revisionsById.put(key.id(), ++latest)).ifPresent(idsByRevision::remove);
+        idsByRevision.put(latest, key);
     }
 
     void removed(String id) {
