@@ -135,6 +135,21 @@ class ScheduledWorkTest {
                 .containsOnly(Optional.of(RoleUser.DEFAULT).filter(user -> confined));
     }
 
+    @Test
+    void shouldGiveEachRunItsRoutesWhileItLasts() {
+        apply("'kind':'job','command':'x','port':80,'routes':'report.example.org'," + EACH_MINUTE.formatted(""));
+
+        assertThat(after(70)).hasSize(1);
+        assertThat(batch.routes().values())
+                .singleElement()
+                .satisfies(run -> assertThat(run.ports().getFirst().routes().getFirst().host())
+                        .isEqualTo("report.example.org"));
+        finish(TaskState.TASK_FINISHED);
+        after(5);
+
+        assertThat(batch.routes()).isEmpty();
+    }
+
     private static Requester confining(boolean confines) {
         return new Requester(
                 Optional.empty(), List.of(), LaunchPolicy.NONE, UserAcl.ANY.confiningDefaultRole(confines));
