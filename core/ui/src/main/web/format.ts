@@ -76,3 +76,5 @@ export const localizeTimes = (text: string): string => text.replace(/\d{4}-\d\d-
 export const shortImage = (text: string): string => text.replace(/(stored:sha256:[0-9a-f]{12})[0-9a-f]{52}/g, '$1');
 
 export const shortBundleId = (id: string): string => id.slice(0, 'sha256:'.length + 12);
+
+export const withArticle = (noun: string): string => `${/^[aeiou]/.test(noun) ? 'an' : 'a'} ${noun}`;

@@ -8,8 +8,8 @@ const STATUSES: [Tone, string[]][] = [
   ['bad', ['failed', 'failure', 'failing', 'error', 'lost', 'dropped', 'gone', 'unreachable', 'unhealthy', 'disconnected', 'crashing', 'stuck', 'critical']],
   ['warn', ['waiting', 'queued', 'delayed', 'degraded', 'paused', 'draining', 'maintenance', 'killing', 'restarting', 'unschedulable', 'limited', 'warning']],
   ['good', ['asleep']],
-  ['warn', ['awaiting promotion']],
-  ['info', ['staging', 'starting', 'deploying', 'scaling', 'updating', 'loading', 'live', 'removing', 'stopping', 'terminating', 'moving', 'restoring']],
+  ['warn', ['awaiting promotion', 'rolling back', 'old']],
+  ['info', ['in progress', 'staging', 'starting', 'deploying', 'scaling', 'updating', 'loading', 'live', 'removing', 'stopping', 'terminating', 'moving', 'restoring']],
 ];
 
 export const statusTone = (status: string): Tone => STATUSES.find(([, words]) => words.includes(humanize(status)))?.[0] ?? 'neutral';

@@ -17,3 +17,4 @@ export * from './server-table';
 export * from './table';
 export * from './tabs';
 export * from './toast';
+export * from './override';

@@ -25,6 +25,7 @@ export function useRights() {
     changesKind: among('changeKinds'),
     usesPlugin: among('use'),
     managesPlugin: among('manage'),
+    managesAllPlugins: allowed(({ plugins }) => !plugins.manage),
   };
 }
 

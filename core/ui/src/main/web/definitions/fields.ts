@@ -1,17 +1,10 @@
-/** Gives unquoted values their types as the CLI's FieldCatalog does, from the same table. */
-import catalog from '../../../../../cli/src/main/resources/io/moorage/cli/workload/definition/fields.json';
+/** Gives unquoted values their types as the CLI's FieldCatalog does. */
 import { ExactNumber } from '../data/exact-number';
 import { type Schema, plainType, under } from './schema';
 import type { Tree } from './syntax';
 
-export type Format = keyof typeof catalog | 'engine' | 'pool';
-
 /** Nested keys, or a type for every value below the key. */
-type Fields = string | { [key: string]: Fields } | undefined;
-
-// A workflow's step also has the fields of a job.
-const { kind: _kind, steps, parameters: _parameters, ...job } = catalog.batch;
-const FORMATS: Record<Format, Fields> = { ...catalog, batch: { ...catalog.batch, steps: { ...steps, ...job } }, engine: {}, pool: { id: 'text', role: 'text' } };
+export type Fields = string | { [key: string]: Fields } | undefined;
 
 /** Excludes leading zeros: 010 is eight in YAML 1.1 and ten in YAML 1.2. */
 export const NUMBER = /^[-+]?((0|[1-9]\d{0,30})(\.\d{0,30})?|\.\d{1,30})([eE][-+]?\d{1,3})?$/;
@@ -46,21 +39,20 @@ function convert(tree: Tree, fields: Fields, spelled: boolean): unknown {
   }
 }
 
-function convertNative(tree: Tree, schema: Schema): unknown {
-  if (tree.type === 'mapping') return Object.fromEntries([...tree.entries].map(([key, { value }]) => [key, convertNative(value, under(schema, key))]));
-  return tree.type === 'list' ? tree.items.map((item) => convertNative(item, schema)) : convert(tree, plainType(schema), false);
+function convertBySchema(tree: Tree, schema: Schema): unknown {
+  if (tree.type === 'mapping') return Object.fromEntries([...tree.entries].map(([key, { value }]) => [key, convertBySchema(value, under(schema, key))]));
+  return tree.type === 'list' ? tree.items.map((item) => convertBySchema(item, schema)) : convert(tree, plainType(schema), false);
 }
 
 /** Keys for anchors and editor settings. */
 const isReserved = (key: string): boolean => key.startsWith('x-') || key === '$schema';
 
 /** Reads a definition in the format `moorage: 1`, whose types come from the master. */
-export const toNativeDefinition = (root: Tree & { type: 'mapping' }, schema: Schema) =>
-  convertNative({ ...root, entries: new Map([...root.entries].filter(([key]) => !isReserved(key))) }, schema) as Record<string, unknown>;
+export const toFormatDefinition = (root: Tree & { type: 'mapping' }, schema: Schema) =>
+  convertBySchema({ ...root, entries: new Map([...root.entries].filter(([key]) => !isReserved(key))) }, schema) as Record<string, unknown>;
 
 /** Leaves out the fields that only the API writes, and the keys reserved for anchors and editor settings. */
-export function toDefinition(root: Tree & { type: 'mapping' }, format: Format): Record<string, unknown> {
-  const fields = FORMATS[format];
+export function toDefinition(root: Tree & { type: 'mapping' }, fields: Fields, spelled: boolean): Record<string, unknown> {
   const entries = [...root.entries].filter(([key]) => !isReserved(key) && fieldsOf(fields, key) !== 'output');
-  return convert({ ...root, entries: new Map(entries) }, fields, format === 'cron') as Record<string, unknown>;
+  return convert({ ...root, entries: new Map(entries) }, fields, spelled) as Record<string, unknown>;
 }

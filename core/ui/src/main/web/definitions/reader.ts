@@ -1,5 +1,6 @@
 /** Turns the text of one definition into the JSON that `moor run` sends for it. */
-import { type Format, toDefinition, toNativeDefinition } from './fields';
+import { readOlder } from '../importers/reader';
+import { toFormatDefinition } from './fields';
 import { looksLikeJson, readJson } from './json-reader';
 import type { Schema } from './schema';
 import { InvalidText, type Problem, type Span, type Tree, type Warn, lineAt } from './syntax';
@@ -12,34 +13,8 @@ export interface Reading {
   problems: Problem[];
 }
 
-type Mapping = Tree & { type: 'mapping' };
-
-/** Apps and pods share a route, so the fields decide between them. */
-function actualFormat({ entries }: Mapping, format: Format): Format {
-  if (format !== 'service' && format !== 'pod') return format;
-  return entries.has('containers') && !['cmd', 'args', 'command', 'container'].some((key) => entries.has(key)) ? 'pod' : 'service';
-}
-
-function interpret(tree: Mapping, expected: Format, warn: Warn): Record<string, unknown> {
-  const format = actualFormat(tree, expected);
-  const { kind, ...definition } = toDefinition(tree, format);
-  if (kind != null && kind !== format) {
-    throw new InvalidText(tree.entries.get('kind')!.value, `This editor is for the kind '${format}'. Choose another kind, or use 'moor run FILE'.`);
-  }
-  if (format === 'cron' && 'id' in definition && !('name' in definition)) {
-    definition.name = definition.id;
-    delete definition.id;
-  }
-  const revocable = tree.entries.get('revocable');
-  if (revocable && (format === 'service' || format === 'pod')) {
-    warn(revocable.key, "'revocable' is ignored: services always run on regular resources.");
-    delete definition.revocable;
-  }
-  return definition;
-}
-
-/** A text with `moorage` takes its types from `schema`, and any other from `format`. */
-export function readText(text: string, format: Format, schema: Schema = {}): Reading {
+/** A text with `moorage` takes its types from `schema`, and any other from the importer of `kind`. */
+export function readText(text: string, kind: string, schema: Schema = {}): Reading {
   const problem = (severity: Problem['severity'], { from, to }: Span, message: string): Problem => {
     return { severity, message, where: `Line ${lineAt(text, from)}`, from: Math.min(from, text.length), to: Math.min(to, text.length) };
   };
@@ -48,7 +23,7 @@ export function readText(text: string, format: Format, schema: Schema = {}): Rea
   try {
     const tree = looksLikeJson(text) ? readJson(text, warn) : readYaml(text, warn);
     if (tree?.type !== 'mapping') throw new InvalidText(tree ?? { from: 0, to: 0 }, "Expected one definition, with fields such as 'id: web'.");
-    const definition = tree.entries.has('moorage') ? toNativeDefinition(tree, schema) : interpret(tree, format, warn);
+    const definition = tree.entries.has('moorage') ? toFormatDefinition(tree, schema) : readOlder(tree, kind, warn);
     return { tree, definition, problems: [...warnings.values()] };
   } catch (error) {
     if (error instanceof InvalidText) return { problems: [problem('error', error.span, error.message)] };

@@ -1,7 +1,7 @@
 /** Writes definitions as YAML that the console and the CLI read back unchanged. */
 import { Document, Scalar, type ScalarTag, isPair, isScalar, visit } from 'yaml';
 import { ExactNumber } from '../data/exact-number';
-import { type Format, NUMBER } from './fields';
+import { NUMBER } from './fields';
 import { looksPasted } from './pasted';
 import { readText } from './reader';
 
@@ -41,8 +41,8 @@ export function toYaml(value: unknown): string {
 }
 
 /** The text to edit. It is JSON if YAML would change a value, such as a number in a field that takes text. */
-export function toEditableText(definition: unknown, format: Format): string {
+export function toEditableText(definition: unknown, kind: string): string {
   const [yaml, json] = [toYaml(definition), JSON.stringify(definition, null, 2)];
-  const meaning = (text: string) => JSON.stringify(readText(text, format).definition);
+  const meaning = (text: string) => JSON.stringify(readText(text, kind).definition);
   return meaning(yaml) === meaning(json) ? yaml : json;
 }

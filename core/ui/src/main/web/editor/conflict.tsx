@@ -1,14 +1,14 @@
 import { Notice } from '../components';
+import { readText } from '../definitions/reader';
 import { toEditableText } from '../definitions/writer';
 import { CodeView } from './code';
-import type { DefinitionKind, Stored } from './definitions';
+import { type Stored, syntaxOf } from './definitions';
 import type { Draft } from './drafts';
 import { merge } from './json';
-import { isNative, readTyped } from './native';
 import { useStored } from './use-stored';
 
 interface Props {
-  kind: DefinitionKind;
+  kind: string;
   base: Stored;
   text: string;
   onResolve: (draft: Draft) => void;
@@ -16,7 +16,7 @@ interface Props {
 
 /** Shows what happened to a definition while it was being edited, and offers ways to continue. */
 export function Conflict({ kind, base, text, onResolve }: Props) {
-  const { data: latest, error } = useStored(kind, String(base.definition[kind.idField] ?? base.definition.id));
+  const { data: latest, error } = useStored(kind, String(base.definition[syntaxOf(kind, base.definition).idField]));
   if (!latest || error?.status === 404) {
     return error && error.status < 500 ? (
       <Notice tone="warn">
@@ -27,14 +27,10 @@ export function Conflict({ kind, base, text, onResolve }: Props) {
       </Notice>
     ) : null;
   }
-  const continueWith = (definition: unknown) => onResolve({ base: latest, text: toEditableText(definition, kind.format) });
-  const mergeEdit = async () => {
-    const mine = (await readTyped(text, kind.format)).definition;
-    // The edit or the concurrent change may have converted the workload.
-    const comparable = ({ definition, described }: Stored) => (isNative(mine) && described ? described.definition : definition);
-    continueWith(merge(comparable(base), mine, comparable(latest)));
-  };
-  const mergeable = isNative(base.definition) || !isNative(latest.definition);
+  const continueWith = (definition: unknown) => onResolve({ base: latest, text: toEditableText(definition, kind) });
+  const syntax = syntaxOf(kind, readText(text, kind).definition ?? base.definition);
+  const theirs = syntax.express(latest);
+  const mergeEdit = async () => continueWith(merge(syntax.express(base), (await syntax.read(text, kind)).definition, theirs));
   return (
     <Notice tone="warn">
       <div class="section">
@@ -44,7 +40,7 @@ export function Conflict({ kind, base, text, onResolve }: Props) {
         </p>
         <CodeView label="Concurrent changes" before={base.definition} value={latest.definition} />
         <div class="row">
-          <button type="button" class="primary" disabled={!mergeable} onClick={mergeEdit}>
+          <button type="button" class="primary" disabled={!theirs} onClick={mergeEdit}>
             Merge with my edit
           </button>
           <button type="button" onClick={() => continueWith(latest.definition)}>

@@ -1,21 +1,22 @@
 /** The reference of the fields that a text in the format `moorage: 1` can have. */
 import { useEffect, useState } from 'preact/hooks';
 import { Card } from '../components';
-import { type KindFields, loadFields } from './native';
+import { knownKinds } from '../workloads/kinds';
+import { type KindFields, loadFields } from './format';
 
 /** Finds the kind without a parser, so that the fields stay while the text is invalid. */
 export function useFields(text: string): KindFields | undefined {
   const kind = /^\{?\s*"?moorage"?:/m.test(text) ? /^(?:kind|\s*"kind"): *["']?([\w-]+)/m.exec(text)?.[1] : undefined;
-  const schedule = /^(schedule|\s*"schedule"):/m.test(text) || undefined;
+  const claimed = knownKinds().find(({ formats, selectedBy }) => formats.includes(kind ?? '') && text.split('\n').some((line) => line.startsWith(`${selectedBy}:`) || line.trim().startsWith(`"${selectedBy}":`)))?.selectedBy;
   const [fields, setFields] = useState<KindFields>();
   useEffect(() => {
     let current = true;
     // The validation reports a kind that cannot be loaded.
-    void loadFields({ kind, schedule })
+    void loadFields({ kind, ...(claimed && { [claimed]: true }) })
       .catch(() => undefined)
       .then((found) => current && setFields(found));
     return () => void (current = false);
-  }, [kind, schedule]);
+  }, [kind, claimed]);
   return fields;
 }
 

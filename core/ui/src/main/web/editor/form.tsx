@@ -3,14 +3,14 @@ import { useState } from 'preact/hooks';
 import { Badge, Card, type Tone, confirm, toast } from '../components';
 import type { Problem } from '../definitions/syntax';
 import { toEditableText } from '../definitions/writer';
-import { NextRuns } from '../jobs/next-runs';
-import { navigate } from '../shell/router';
+import { workloadHref } from '../shell/links';
 import { CodeEditor } from './code';
 import { Conflict } from './conflict';
-import type { Definition, DefinitionKind, Stored } from './definitions';
+import type { Definition, Stored } from './definitions';
 import { useDraft } from './drafts';
 import { FieldList, useFields } from './field-list';
 import { pretty } from './json';
+import { NextRuns } from './next-runs';
 import { ReviewDialog } from './review';
 import { type Accepted, type Validation, useValidation } from './validation';
 
@@ -23,9 +23,10 @@ const STATES: Record<Validation['state'], [Tone, string]> = {
 };
 
 interface Props {
-  kind: DefinitionKind;
+  kind: string;
   draftKey: string;
-  initial: Definition;
+  /** A definition, or its text. */
+  initial: Definition | string;
   /** The stored definition, unless the workload is new. */
   base?: Stored;
   /** Where Cancel leads. */
@@ -33,7 +34,7 @@ interface Props {
 }
 
 export function DefinitionForm({ kind, draftKey, initial, base, back }: Props) {
-  const { draft, edited, update, discard } = useDraft(draftKey, () => ({ base, text: toEditableText(initial, kind.format) }));
+  const { draft, edited, update, discard } = useDraft(draftKey, () => ({ base, text: typeof initial === 'string' ? initial : toEditableText(initial, kind) }));
   const { state, problems, accepted } = useValidation(kind, draft);
   const fields = useFields(draft.text);
   const [selection, select] = useState<Problem>();
@@ -48,10 +49,10 @@ export function DefinitionForm({ kind, draftKey, initial, base, back }: Props) {
     discard();
     location.hash = back;
   };
-  const applied = (page: string[], id: string) => {
+  const applied = (created: string, id: string) => {
     discard();
     toast(`${draft.base ? 'Updated' : 'Created'} ${id}.`);
-    navigate([...page, id]);
+    location.hash = workloadHref(created, id);
   };
   return (
     <>
@@ -87,7 +88,6 @@ export function DefinitionForm({ kind, draftKey, initial, base, back }: Props) {
       </div>
       {reviewed && (
         <ReviewDialog
-          kind={kind}
           base={draft.base}
           accepted={reviewed}
           onApplied={applied}

@@ -4,33 +4,43 @@ import { useRef } from 'preact/hooks';
 import { Loaded, Loading, Notice, PageHeader, lazy } from '../components';
 import { useIdentity, useRights } from '../data/rights';
 import type { Result } from '../data/use-data';
+import { withArticle } from '../format';
+import { workloadHref } from '../shell/links';
 import { href, useQuery } from '../shell/router';
-import { useCatalog } from '../workloads/catalog';
-import { type Definition, type DefinitionKind, KINDS, type Stored } from './definitions';
-import { isObject } from './json';
-import { isNative } from './native';
+import { useKind, useKinds } from '../workloads/kinds';
+import { type Stored, syntaxOf } from './definitions';
+import { FORMAT } from './format';
 import { useStored } from './use-stored';
 
 const LazyForm = lazy(() => import('./form').then((module) => module.DefinitionForm));
 
-function DefinitionForm(props: ComponentProps<typeof LazyForm>) {
-  const { loading } = useIdentity();
-  if (useRights().changesKind(props.kind.format)) return <LazyForm {...props} />;
-  return loading ? <Loading /> : <Notice tone="info">You may not create or change workloads of this kind.</Notice>;
+const DENIED = <Notice tone="info">You may not create or change workloads of this kind.</Notice>;
+
+/** Waits for the declarations of all kinds, because they decide which one reads a definition. */
+function useAllKinds() {
+  const { kinds, lists, loading } = useKinds();
+  const loaded = useRef(false);
+  loaded.current ||= !loading;
+  return { kinds, lists, loading: !loaded.current };
 }
 
-const CORRECTION = 'You can add steps, and change or remove those that have failed or not started. The other steps keep their results.';
+function DefinitionForm(props: ComponentProps<typeof LazyForm>) {
+  const identity = useIdentity();
+  const { loading } = useAllKinds();
+  if (useRights().changesKind(props.kind)) return loading ? <Loading /> : <LazyForm {...props} />;
+  return identity.loading ? <Loading /> : DENIED;
+}
 
 /** Keeps the first successful response, so that a later error cannot close the editor. */
-function useOriginal(kind: DefinitionKind, id: string): Result<Stored> {
+function useOriginal(kind: string, id: string): Result<Stored> {
   const kept = useRef<Result<Stored>>(null);
   const result = useStored(kind, kept.current ? undefined : id);
   if (result.data) kept.current = result;
   return kept.current ?? result;
 }
 
-function Conversion({ base: { definition, described } }: { base: Stored }) {
-  if (!described?.converted || !isNative(definition)) return null;
+function Conversion({ kind, base: { definition, described } }: { kind: string; base: Stored }) {
+  if (!described?.converted || syntaxOf(kind, definition) !== FORMAT) return null;
   return (
     <Notice tone={described.lost.length > 0 ? 'warn' : 'info'}>
       This workload is defined in the older syntax. Applying this definition converts it.
@@ -41,16 +51,16 @@ function Conversion({ base: { definition, described } }: { base: Stored }) {
   );
 }
 
-export function EditPage({ kind, id }: { kind: DefinitionKind; id: string }) {
-  const back = href([...kind.page, id]);
+export function EditPage({ kind, id }: { kind: string; id: string }) {
+  const back = workloadHref(kind, id);
   return (
     <>
-      <PageHeader title={`Edit ${id}`} parent={[id, back]} description={kind === KINDS.workflow && CORRECTION} />
+      <PageHeader title={`Edit ${id}`} parent={[id, back]} description={useKind(kind)?.editAdvice} />
       <Loaded result={useOriginal(kind, id)}>
         {(base) => (
           <>
-            <Conversion base={base} />
-            <DefinitionForm kind={kind} draftKey={back} initial={base.definition} base={base} back={back} />
+            <Conversion kind={kind} base={base} />
+            <DefinitionForm kind={kind} draftKey={`${kind} ${id}`} initial={base.definition} base={base} back={back} />
           </>
         )}
       </Loaded>
@@ -58,55 +68,43 @@ export function EditPage({ kind, id }: { kind: DefinitionKind; id: string }) {
   );
 }
 
-const SERVICE_PORTS = new Map(Object.entries({ portDefinitions: 'port', portMappings: 'servicePort' }));
-
-/** Two services cannot share a service port; 0 requests a new one. */
-function withFreePorts(definition: Definition): Definition {
-  const entries = Object.entries(definition).map(([field, value]) => {
-    const port = SERVICE_PORTS.get(field);
-    if (port && Array.isArray(value)) return [field, value.map((entry: object) => ({ ...entry, [port]: 0 }))];
-    return [field, isObject(value) ? withFreePorts(value) : value];
-  });
-  return Object.fromEntries(entries);
-}
-
-function ClonePage({ kind, id }: { kind: DefinitionKind; id: string }) {
-  const back = href([...kind.page, id]);
-  const copy = ({ definition }: Stored) => {
-    // The folder that owns the original would remove a copy with the same `source`.
-    const { source: _source, ...unowned } = definition;
-    return isNative(definition) ? { ...unowned, id: `${definition.id}-copy` } : withFreePorts({ ...definition, [kind.idField]: `${id}-copy` });
-  };
+function ClonePage({ kind, id }: { kind: string; id: string }) {
+  const back = workloadHref(kind, id);
   return (
     <>
       <PageHeader title={`Clone ${id}`} parent={[id, back]} />
       <Loaded result={useOriginal(kind, id)}>
-        {(original) => <DefinitionForm kind={kind} draftKey={`copy of ${back}`} initial={copy(original)} back={back} />}
+        {({ definition }) => <DefinitionForm kind={kind} draftKey={`copy of ${kind} ${id}`} initial={syntaxOf(kind, definition).copy(definition)} back={back} />}
       </Loaded>
     </>
   );
 }
 
 export function CreatePage() {
-  const [name, setName] = useQuery('kind', 'service');
+  const [name, setName] = useQuery('kind');
   const [source] = useQuery('from');
-  const kind = new Map(Object.entries(KINDS)).get(name) ?? KINDS.service;
   const { changesKind } = useRights();
-  const installed = useCatalog().data?.kinds.map((one) => one.name) ?? [];
-  const offered = Object.entries(KINDS).filter(([, { format }]) => changesKind(format) && (installed.includes(format) || !['pool', 'engine'].includes(format)));
-  if (source) return <ClonePage key={name + source} kind={kind} id={source} />;
+  const { kinds, lists, loading } = useAllKinds();
+  if (source) return <ClonePage key={name + source} kind={name} id={source} />;
+  const examples = kinds.flatMap(({ kind, examples: own = [] }) => own.map((example) => ({ ...example, kind })));
+  const example = examples.find((one) => one.name === name) ?? examples[0];
+  if (loading || !example) return loading ? <Loading /> : DENIED;
+  const list = lists.find((one) => one.kinds.includes(example.kind));
+  const back = href(list?.route ?? ['workloads']);
   return (
     <>
-      <PageHeader title={`Create ${kind === KINDS.engine ? 'an' : 'a'} ${kind.title.toLowerCase()}`} parent={kind.list}>
+      <PageHeader title={`Create ${withArticle(example.title.toLowerCase())}`} parent={list && [list.title, back]}>
         <div class="segmented" role="group" aria-label="Kind">
-          {offered.map(([option, { title }]) => (
-            <button type="button" aria-pressed={title === kind.title} onClick={() => setName(option)}>
-              {title}
-            </button>
-          ))}
+          {examples
+            .filter(({ kind }) => changesKind(kind))
+            .map((option) => (
+              <button type="button" aria-pressed={option === example} onClick={() => setName(option.name)}>
+                {option.title}
+              </button>
+            ))}
         </div>
       </PageHeader>
-      <DefinitionForm key={name} kind={kind} draftKey={name} initial={kind.template} back={kind.list[1]} />
+      <DefinitionForm key={example.name} kind={example.kind} draftKey={example.name} initial={example.text} back={back} />
     </>
   );
 }

@@ -1,28 +1,25 @@
-import { FormDialog } from '../components';
+import { FormDialog, useOverride } from '../components';
 import { ApiError } from '../data/http';
-import { useOverride } from '../services/override';
 import { CodeView } from './code';
-import { type DefinitionKind, type Stored, pageFor, writeDefinition } from './definitions';
-import { isNative } from './native';
+import type { Stored } from './definitions';
 import type { Accepted } from './validation';
 
 interface Props {
-  kind: DefinitionKind;
   base?: Stored;
   accepted: Accepted;
-  onApplied: (page: string[], id: string) => void;
+  onApplied: (kind: string, id: string) => void;
   onConflict: () => void;
   onClose: () => void;
 }
 
 /** Shows what a draft changes, and applies it. */
-export function ReviewDialog({ kind, base, accepted: { definition, preview }, onApplied, onConflict, onClose }: Props) {
+export function ReviewDialog({ base, accepted: { syntax, definition, preview }, onApplied, onConflict, onClose }: Props) {
   const override = useOverride();
-  const id = preview.id ?? String(preview.definition[kind.idField]);
+  const id = preview.id ?? String(preview.definition[syntax.idField]);
   const apply = async () => {
     try {
-      await override.attempt((force) => writeDefinition(kind, definition, { base, force }));
-      onApplied(pageFor(kind, definition, base), id);
+      await override.attempt((force) => syntax.write(definition, { base, force }));
+      onApplied(syntax.kindOf(definition), id);
     } catch (error) {
       if (error instanceof ApiError && error.status === 412) onConflict();
       else throw error;
@@ -37,7 +34,7 @@ export function ReviewDialog({ kind, base, accepted: { definition, preview }, on
       onClose={onClose}
     >
       <p class="muted">
-        {base ? 'These are the differences from the current definition.' : `This is the complete definition${kind.format === 'pool' && !isNative(preview.definition) ? '' : ', including defaults'}.`}
+        {base ? 'These are the differences from the current definition.' : `This is the complete definition${syntax.showsDefaults ? ', including defaults' : ''}.`}
       </p>
       <CodeView label="Changes" value={preview.definition} before={preview.before ?? base?.definition} />
       {preview.warnings?.map((warning) => <p key={warning}>{warning}</p>)}

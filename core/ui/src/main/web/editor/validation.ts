@@ -3,10 +3,8 @@ import { useEffect, useState } from 'preact/hooks';
 import { ApiError } from '../data/http';
 import { readText } from '../definitions/reader';
 import type { Problem } from '../definitions/syntax';
-import { type Definition, type DefinitionKind, type Stored, writeDefinition } from './definitions';
+import { type Definition, type Stored, type Syntax, syntaxOf } from './definitions';
 import type { Draft } from './drafts';
-import { missingFields } from './json';
-import { isNative, readTyped, routeOf } from './native';
 import { fieldProblem, serverProblems } from './problems';
 
 const TYPING_PAUSE_MILLIS = 400;
@@ -14,6 +12,7 @@ const RETRY_MILLIS = 1_500;
 const NOT_STORED = 'This field will not be stored as written. It is misspelled, deprecated or set to its default.';
 
 export interface Accepted {
+  syntax: Syntax;
   definition: Definition;
   /** What the master would store. */
   preview: Stored;
@@ -27,45 +26,19 @@ export interface Validation {
 
 const CHECKING: Validation = { state: 'checking', problems: [] };
 
-/** Whether the master stores the field in an older spelling. If both spellings are there, it ignores the newer one. */
-function isConverted(path: string, kind: DefinitionKind, definition: Definition): boolean {
-  const container = definition.container as { image?: unknown; docker?: { image?: unknown } } | undefined;
-  if (/^(\/containers\/\d+)?\/workdir$/.test(path)) return true;
-  if ('containers' in definition) return false;
-  if (path === '/image') return !container?.image && !container?.docker?.image;
-  return kind.format === 'cron' ? path === '/env' : path === '/command' && !('cmd' in definition) && !('args' in definition);
-}
-
-const withoutRoot = (id: unknown) => String(id).replace(/^\//, '');
-
-/** The path and message of a change that an edit cannot make. */
-function fixedField(kind: DefinitionKind, definition: Definition, base: Stored): [path: string, message: string] | undefined {
-  const clone = 'This field cannot be changed. Use Clone to create a copy.';
-  if (!isNative(definition)) {
-    if (isNative(base.definition)) return ['/moorage', "This workload is defined in the format 'moorage: 1'. Keep that line."];
-    return definition[kind.idField] === base.definition[kind.idField] ? undefined : [`/${kind.idField}`, clone];
-  }
-  const stored = base.described?.complete;
-  if (!stored) return ['/moorage', 'This workload cannot be changed to this format. Remove the field.'];
-  if (withoutRoot(definition.id) !== withoutRoot(stored.id)) return ['/id', clone];
-  if (routeOf(definition) === routeOf(stored)) return undefined;
-  return definition.kind === stored.kind ? ['/schedule', 'A schedule cannot be added or removed. Use Clone to create a copy.'] : ['/kind', clone];
-}
-
-async function validate(kind: DefinitionKind, { text, base }: Draft): Promise<Validation> {
-  const { tree, problems } = readText(text, kind.format);
+async function validate(kind: string, { text, base }: Draft): Promise<Validation> {
+  const { tree, definition: untyped = {}, problems } = readText(text, kind);
   if (!tree) return { state: 'invalid', problems };
   const source = { text, tree };
+  const syntax = syntaxOf(kind, untyped);
   try {
-    const definition = (await readTyped(text, kind.format)).definition!;
-    const fixed = base && fixedField(kind, definition, base);
+    const definition = (await syntax.read(text, kind)).definition!;
+    const fixed = base && syntax.fixedField(definition, base);
     if (fixed) return { state: 'invalid', problems: [fieldProblem(source, ...fixed)] };
-    const preview = await writeDefinition(kind, definition, { base, dryRun: true, force: true });
-    // Only the format and the batch framework reject unknown fields.
-    const ignored = isNative(definition) || kind.format === 'batch' ? [] : missingFields(definition, preview.definition).filter((path) => !isConverted(path, kind, definition));
-    const warnings = ignored.map((path) => fieldProblem(source, path, NOT_STORED, 'warning'));
+    const preview = await syntax.write(definition, { base, dryRun: true, force: true });
+    const warnings = syntax.ignoredFields(definition, preview.definition).map((path) => fieldProblem(source, path, NOT_STORED, 'warning'));
     warnings.push(...(preview.warnings ?? []).map((warning) => fieldProblem(source, '/', warning, 'warning')));
-    return { state: 'valid', accepted: { definition, preview }, problems: [...problems, ...warnings] };
+    return { state: 'valid', accepted: { syntax, definition, preview }, problems: [...problems, ...warnings] };
   } catch (error) {
     if (!(error instanceof ApiError) || error.status > 500 || error.status === 429) return { state: 'offline', problems: [] };
     if (error.status === 412 && base) return { state: 'conflict', problems: [] };
@@ -73,7 +46,7 @@ async function validate(kind: DefinitionKind, { text, base }: Draft): Promise<Va
   }
 }
 
-export function useValidation(kind: DefinitionKind, draft: Draft): Validation {
+export function useValidation(kind: string, draft: Draft): Validation {
   const [latest, setLatest] = useState<{ draft: Draft; validation: Validation }>();
   useEffect(() => {
     let current = true;

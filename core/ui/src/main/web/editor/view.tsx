@@ -1,39 +1,12 @@
 /** Read-only views of definitions. */
 import { Card, type Fact, Facts, Loaded, MayChange, lazy } from '../components';
-import { formatResource, shortBundleId } from '../format';
+import { shortBundleId } from '../format';
 import { href } from '../shell/router';
-import { KINDS } from './definitions';
-import { isNative } from './native';
-import { nativeFacts } from './native-facts';
+import { definitionFacts } from './facts';
+import { ConfigFiles } from './files';
 import { useStored } from './use-stored';
 
 export const CodeView = lazy(() => import('./code').then((module) => module.CodeView));
-
-export interface Requested {
-  cpus?: number;
-  mem?: number;
-  disk?: number;
-  gpus?: number;
-  resources?: Record<string, number>;
-  revocable?: boolean;
-}
-
-export function describeResources({ cpus, mem, disk, gpus, resources, revocable }: Requested): string {
-  return Object.entries({ cpus, mem, disk, gpus, ...resources })
-    .flatMap(([name, value]) => (value ? `${formatResource(name, value)} ${name === 'mem' ? 'memory' : name}` : []))
-    .concat(revocable ? 'revocable' : [])
-    .join(', ');
-}
-
-export const code = (text: string | undefined) => text && <code>{text}</code>;
-
-/** One NAME=VALUE per line, or nothing if there are none. */
-export function pairs(values: Record<string, unknown> = {}) {
-  const lines = Object.entries(values).map(([name, value]) => (
-    <p>{code(`${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`)}</p>
-  ));
-  return lines.length > 0 && lines;
-}
 
 /** A `workdir` is stored as a file to fetch: by the workload itself, or by its containers or steps. A stored image is a bundle too. */
 function bundleFact(definition: unknown): Fact {
@@ -41,7 +14,7 @@ function bundleFact(definition: unknown): Fact {
   const lines = [...new Set([...uses].map(([, id]) => id))].map((id) => (
     <p>
       <a href={href(['volumes'])} title={id}>
-        {code(shortBundleId(id!))}
+        <code>{shortBundleId(id!)}</code>
       </a>
     </p>
   ));
@@ -65,19 +38,11 @@ function pythonFact(definition: unknown): Fact {
   return ['Python', texts.length > 0 && [...new Set(texts)].map((text) => <p>{text}</p>)];
 }
 
-interface ViewProps<D> {
-  kind: keyof typeof KINDS;
-  id: string;
-  facts: (definition: D) => Fact[];
-  /** A workflow's step has no definition of its own in the format. */
-  step?: boolean;
-}
-
-/** Reads the definition once. Give it a key that changes with the definition. */
-export function DefinitionView<D>({ kind, id, facts, step }: ViewProps<D>) {
-  const result = useStored(step ? { ...KINDS[kind], route: undefined } : KINDS[kind], id, { intervalMillis: Infinity });
+/** The summary is the same for every syntax, and the text is as it was written. A part of a workload has only the text. */
+export function DefinitionView({ kind, id, facts = [] }: { kind: string; id: string; facts?: Fact[] }) {
+  const result = useStored(kind, id, { intervalMillis: 10_000 });
   const clone = (
-    <MayChange kind={KINDS[kind].format}>
+    <MayChange kind={kind}>
       <a class="button small" href={href(['create'], { kind, from: id })}>
         Clone
       </a>
@@ -86,12 +51,15 @@ export function DefinitionView<D>({ kind, id, facts, step }: ViewProps<D>) {
   return (
     <Loaded result={result}>
       {({ definition, described }) => (
-        <div class="columns definition" data-testid="definition">
-          <Card title="Summary" actions={clone}>
-            <Facts items={[...(described && isNative(definition) ? nativeFacts(described.complete) : facts(definition as D)), pythonFact(definition), bundleFact(definition)]} />
-          </Card>
-          <CodeView label="Current definition" value={definition} />
-        </div>
+        <>
+          <div class="columns definition" data-testid="definition">
+            <Card title="Summary" actions={described && clone}>
+              <Facts items={[...definitionFacts(described?.complete ?? {}), ...facts, pythonFact(definition), bundleFact(definition)]} />
+            </Card>
+            <CodeView label="Current definition" value={definition} />
+          </div>
+          <ConfigFiles definition={described?.complete ?? {}} />
+        </>
       )}
     </Loaded>
   );

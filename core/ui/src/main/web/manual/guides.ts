@@ -1,5 +1,6 @@
 /** The console's links into the manual. TenantConsoleTest follows every route in this file. */
 import type { Problem } from '../schema';
+import { findKind } from '../workloads/kinds';
 
 export const ALERTS_GUIDE = '#/manual/operate/monitoring?section=alerts';
 export const RECLAIM_GUIDE = '#/manual/operate/reclaim';
@@ -32,7 +33,8 @@ export function guideFor({ type, subject }: Problem): string {
   if (type === 'agent' && subject.type === 'cluster') return '#/manual/operate/setup?section=add-hosts';
   if (type === 'plugin' && subject.type === 'agent') return '#/manual/operate/monitoring?section=moorageagentpluginfailed';
   if (type === 'notification' && subject.type === 'cluster') return ALERTS_GUIDE;
-  if (subject.kind === 'pool') return '#/manual/operate/node-pools?section=failures-and-restores';
-  if (subject.kind === 'engine' && type !== 'unschedulable' && type !== 'notification') return '#/manual/workloads/engines?section=failures';
+  const { guide, purpose } = findKind(subject.kind) ?? {};
+  // Placement and notifications work alike for all kinds that run tasks.
+  if (guide && (purpose === 'INFRASTRUCTURE' || (type !== 'unschedulable' && type !== 'notification'))) return `#/manual/${guide}`;
   return BY_TYPE[type];
 }

@@ -17,7 +17,7 @@ export function AlertDelivery() {
   const { data } = useData<AlertStatus>(rights.clusterWide ? apiPath('alerts') : undefined);
   if (!data || (data.enabled && !data.receiver)) return null;
   return (
-    <Card title="Alerts" actions={data.enabled && rights.managesPlugin('service') && <ActionButton label="Send a test alert" run={sendTest} />}>
+    <Card title="Alerts" actions={data.enabled && rights.managesAllPlugins && <ActionButton label="Send a test alert" run={sendTest} />}>
       {data.enabled ? (
         <p>
           Alerts go to <code>{data.receiver}</code>. Open alerts: {formatNumber(data.open.length)}. Queued messages: {formatNumber(data.queued)}. Last

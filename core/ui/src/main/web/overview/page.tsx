@@ -1,7 +1,6 @@
 import './overview.css';
 import { AllocationTiles, Card, Empty, Loaded, Meter, PageHeader, Stat, Time, statusTone } from '../components';
 import { listPath } from '../data/http';
-import { useRights } from '../data/rights';
 import { totalCount, useSummary } from '../data/summary';
 import { useData } from '../data/use-data';
 import { EventLink, eventKey } from '../events/list';
@@ -9,6 +8,7 @@ import { formatNumber } from '../format';
 import type { ChangePage, ClusterSummary, StatusCounts } from '../schema';
 import { useAreasInUse } from '../shell/areas-in-use';
 import { UsagePlots } from '../usage/plots';
+import { useKinds } from '../workloads/kinds';
 import { ControlPlane } from './control-plane';
 import { TopProblems } from './problems';
 
@@ -26,17 +26,18 @@ function CountTile({ label, area, counts = {} }: { label: string; area: string; 
 }
 
 function Totals({ agents, tasks, workloads, allocated, total, reclaimed, revocableInUse }: ClusterSummary) {
-  const { viewsKind } = useRights();
   const inUse = useAreasInUse();
-  const services = { ...workloads.service };
-  for (const [status, count] of Object.entries(workloads.pod ?? {})) services[status] = (services[status] ?? 0) + count;
+  const countsOf = (kinds: string[]) => {
+    const sums: StatusCounts = {};
+    for (const [status, count] of kinds.flatMap((kind) => Object.entries(workloads[kind] ?? {}))) sums[status] = (sums[status] ?? 0) + count;
+    return sums;
+  };
+  const lists = useKinds().lists.filter(({ purpose, route }) => purpose !== 'OTHER' && purpose !== 'INFRASTRUCTURE' && inUse(route.join('/')));
   return (
     <>
       <div class="stats">
         <CountTile label="Agents" area="agents" counts={agents} />
-        {viewsKind('service') && inUse('services') && <CountTile label="Services" area="services" counts={services} />}
-        {viewsKind('cron') && inUse('jobs') && <CountTile label="Cron jobs" area="jobs" counts={workloads.cron} />}
-        {viewsKind('batch') && inUse('batches') && <CountTile label="Batch and workflows" area="batches" counts={workloads.batch} />}
+        {lists.map(({ title, route, kinds }) => <CountTile key={title} label={title} area={route.join('/')} counts={countsOf(kinds)} />)}
         <CountTile label="Tasks" area="tasks" counts={tasks} />
       </div>
       <AllocationTiles allocated={allocated} total={total} reclaimed={reclaimed} revocableInUse={revocableInUse} />

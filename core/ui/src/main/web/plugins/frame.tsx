@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { Empty, Loaded, Notice, PageHeader } from '../components';
 import { request } from '../data/identity';
 import type { PluginTab } from '../schema';
-import { useCatalog } from '../workloads/catalog';
+import { useCatalog } from '../workloads/kinds';
 
 const HEADERS = ['accept', 'content-type', 'last-event-id'];
 

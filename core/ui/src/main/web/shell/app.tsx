@@ -4,6 +4,7 @@ import { errorMessage } from '../data/http';
 import { signInRequired } from '../data/identity';
 import { singleSignOn } from '../data/single-sign-on';
 import { useStore } from '../data/store';
+import { KindLoader, useKinds } from '../workloads/kinds';
 import { OutageBanner, RestoreBanner } from './banners';
 import { areaTitle } from './navigation';
 import { href, useRoute } from './router';
@@ -22,8 +23,10 @@ function Shell() {
   const path = href(parts);
   const main = useRef<HTMLElement>(null);
   const shownPath = useRef(path);
+  useKinds(); // Titles and links depend on the declarations.
+  const title = parts.length > 1 ? parts.at(-1) : areaTitle(parts[0]);
+  useLayoutEffect(() => void (document.title = `${title} · Moorage`), [title]);
   useLayoutEffect(() => {
-    document.title = `${parts.length > 1 ? parts.at(-1) : areaTitle(parts[0])} · Moorage`;
     if (shownPath.current === path) return; // After a page load, the first Tab reaches the skip link.
     shownPath.current = path;
     scrollTo(0, 0);
@@ -44,6 +47,7 @@ function Shell() {
         <RestoreBanner />
         <GuardedPage key={path} parts={parts} />
       </main>
+      <KindLoader />
       <ConfirmHost />
       <ToastHost />
     </div>

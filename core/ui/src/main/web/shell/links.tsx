@@ -1,16 +1,9 @@
 /** Where each kind of object has its page. */
 import type { Subject, TaskRow } from '../schema';
+import { findKind } from '../workloads/kinds';
 import { href } from './router';
 
-const AREA_OF_KIND = new Map(Object.entries({ service: 'services', pod: 'pods', cron: 'jobs', batch: 'batches', pool: 'pools' }));
-
-export function workloadHref(kind: string, id: string): string {
-  const area = AREA_OF_KIND.get(kind);
-  return href(area ? [area, id] : ['workloads', kind, id]);
-}
-
-/** The list of a kind that has no page of its own. */
-export const listOfKind = (kind: string): [title: string, href: string] => (kind === 'engine' ? ['Engines', '#/engines'] : ['All workloads', '#/workloads']);
+export const workloadHref = (kind: string, id: string): string => href([...(findKind(kind)?.route ?? ['workloads', kind]), id]);
 
 /** With the agent's ID, the page can show the files of a task that the master no longer has. */
 export const taskHref = (task: Pick<TaskRow, 'id' | 'frameworkId' | 'agentId'>): string =>

@@ -30,21 +30,21 @@ import { Icon } from '../components';
 import { type UserRights, useRights } from '../data/rights';
 import { totalCount, useSummary } from '../data/summary';
 import { formatNumber } from '../format';
-import { useCatalog, useHasPools } from '../workloads/catalog';
+import { type Kind, type KindList, knownKinds, useCatalog, useKinds } from '../workloads/kinds';
 import { useAreasInUse } from './areas-in-use';
 import { href, useRoute } from './router';
 
 interface Area {
+  /** The parts of its address, joined by slashes. */
   area: string;
   title: string;
   icon: IconNode;
-  /** The plugin that provides the page. */
-  plugin?: string;
   /** Whether the page has anything that the user may view. */
-  shown?: (rights: UserRights, hasPools: boolean) => boolean;
+  shown?: (rights: UserRights) => boolean;
 }
 
-const ofKind = (kind: string) => (rights: UserRights) => rights.viewsKind(kind);
+const ICONS: Record<Kind['purpose'], IconNode> = { SERVING: Globe, SCHEDULED: CalendarClock, FINITE: Layers, OTHER: Cpu, INFRASTRUCTURE: Cloud };
+
 const ofRoles = (rights: UserRights) => rights.may('viewRoles');
 const ofCluster = (rights: UserRights) => rights.clusterWide;
 
@@ -56,19 +56,15 @@ const GENERAL: Area[] = [
   { area: 'manual', title: 'Manual', icon: BookOpen },
 ];
 
+const DEPLOYMENTS: Area = { area: 'deployments', title: 'Deployments', icon: Rocket };
+
 const WORK: Area[] = [
-  { area: 'services', title: 'Services', icon: Globe, shown: ofKind('service') },
-  { area: 'deployments', title: 'Deployments', icon: Rocket, shown: ofKind('service') },
-  { area: 'jobs', title: 'Cron jobs', icon: CalendarClock, shown: ofKind('cron') },
-  { area: 'batches', title: 'Batch and workflows', icon: Layers, shown: ofKind('batch') },
-  { area: 'engines', title: 'Engines', icon: Cpu, shown: ofKind('engine') },
   { area: 'workloads', title: 'All workloads', icon: Boxes },
   { area: 'tasks', title: 'Tasks', icon: Box },
 ];
 
 const CLUSTER: Area[] = [
   { area: 'agents', title: 'Agents', icon: Server, shown: ofCluster },
-  { area: 'pools', title: 'Node pools', icon: Cloud, shown: (_, hasPools) => hasPools },
   { area: 'roles', title: 'Roles', icon: Users, shown: ofRoles },
   { area: 'shares', title: 'Shares', icon: Scale, shown: ofRoles },
   { area: 'frameworks', title: 'Frameworks', icon: Blocks },
@@ -78,11 +74,15 @@ const CLUSTER: Area[] = [
   { area: 'plugins', title: 'Plugins', icon: Plug, shown: ofCluster },
 ];
 
-export const areaTitle = (name: string | undefined): string => [...GENERAL, ...WORK, ...CLUSTER].find(({ area }) => area === name)?.title ?? 'Console';
+const listArea = ({ route, title, purpose }: Kind): Area => ({ area: route.join('/'), title, icon: ICONS[purpose] });
 
-function currentArea(first?: string, second?: string): string | undefined {
-  if (first === 'workloads' && second === 'engine') return 'engines';
-  return first === 'pods' ? 'services' : first === 'stored' ? 'batches' : first;
+export const areaTitle = (name: string | undefined): string =>
+  [...GENERAL, DEPLOYMENTS, ...WORK, ...CLUSTER, ...knownKinds().map(listArea)].find(({ area }) => area === name)?.title ?? 'Console';
+
+function currentArea(lists: KindList[], [first, second]: string[]): string | undefined {
+  if (first === 'plugin') return `${first}/${second}`;
+  const kind = first === 'workloads' ? second : knownKinds().find(({ route }) => route.join() === first)?.kind;
+  return lists.find(({ kinds }) => kinds.includes(kind ?? ''))?.route.join('/') ?? first;
 }
 
 function ProblemCount() {
@@ -92,17 +92,20 @@ function ProblemCount() {
 }
 
 export function Navigation() {
-  const [first, id] = useRoute().parts;
+  const { lists } = useKinds();
+  const current = currentArea(lists, useRoute().parts);
   const rights = useRights();
-  const hasPools = useHasPools();
   const inUse = useAreasInUse();
   const [expanded, setExpanded] = useState(false);
-  const pluginPages = useCatalog().data?.pages.map(({ plugin, title }): Area => ({ area: 'plugin', plugin, title, icon: PanelTop })) ?? [];
-  const cluster = [...CLUSTER, ...pluginPages];
-  const allowed = ({ shown }: Area) => shown?.(rights, hasPools) ?? true;
-  const isCurrent = ({ area, plugin }: Area) => area === currentArea(first, id) && (!plugin || plugin === id);
+  const pluginPages = useCatalog().data?.pages.map(({ plugin, title }): Area => ({ area: `plugin/${plugin}`, title, icon: PanelTop })) ?? [];
+  const listsFor = (...purposes: Kind['purpose'][]) => lists.filter(({ purpose }) => purposes.includes(purpose)).map(listArea);
+  const serving = listsFor('SERVING');
+  const work = [...serving, ...(serving.length > 0 ? [DEPLOYMENTS] : []), ...listsFor('SCHEDULED', 'FINITE', 'OTHER'), ...WORK];
+  const cluster = [...CLUSTER.slice(0, 1), ...listsFor('INFRASTRUCTURE'), ...CLUSTER.slice(1), ...pluginPages];
+  const allowed = ({ shown }: Area) => shown?.(rights) ?? true;
+  const isCurrent = ({ area }: Area) => area === current;
   const link = (entry: Area) => {
-    const target = href(entry.plugin ? [entry.area, entry.plugin] : [entry.area]);
+    const target = href(entry.area.split('/'));
     return (
       <a key={target} href={target} aria-current={isCurrent(entry) ? 'page' : undefined}>
         <Icon icon={entry.icon} />
@@ -115,11 +118,11 @@ export function Navigation() {
     const links = areas.filter((entry) => allowed(entry) && inUse(entry.area)).map(link);
     return links.length > 0 && [heading && <small>{heading}</small>, links];
   };
-  const unused = [...GENERAL, ...WORK, ...cluster].filter((entry) => allowed(entry) && !inUse(entry.area));
+  const unused = [...GENERAL, ...work, ...cluster].filter((entry) => allowed(entry) && !inUse(entry.area));
   return (
     <nav aria-label="Pages">
       {group(GENERAL)}
-      {group(WORK, 'Work')}
+      {group(work, 'Work')}
       {group(cluster, 'Cluster')}
       {unused.length > 0 && (
         <button type="button" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>

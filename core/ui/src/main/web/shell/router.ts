@@ -2,6 +2,9 @@
 import { type Query, withQuery } from '../data/http';
 import { Store, useStore } from '../data/store';
 
+/** The first parts of the console's own addresses. A kind cannot take one. */
+export const OWN_AREAS = 'cluster problems events usage create deployments workloads tasks agents roles shares frameworks volumes secrets rules plugins plugin manual'.split(' ');
+
 export interface Route {
   parts: string[];
   query: URLSearchParams;

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { Card } from '../components';
 import { ApiError, errorMessage } from '../data/http';
 import { useRights } from '../data/rights';
-import { shortenIds } from '../format';
+import { localizeTimes, shortenIds } from '../format';
 import { type Line, LogLine, parseLines } from '../logs/lines';
 import { taskHref } from '../shell/links';
 import { type Place, logPath, readChunk } from './api';
@@ -56,7 +56,7 @@ export function LastFailure({ cause, frameworkId, taskId, agentId, filePrefix }:
   const tail = useFailureTail(useRights().may('readFiles') ? place : undefined);
   return (
     <Card title="Failure" actions={place && <a href={taskHref({ ...place, id: place.taskId })}>Open failed task</a>}>
-      {cause && <p>{shortenIds(cause)}</p>}
+      {cause && <p>{localizeTimes(shortenIds(cause))}</p>}
       {tail?.lines.length === 0 && <p class="muted">{tail.error ?? 'The task wrote no output.'}</p>}
       {!!tail?.lines.length && (
         <>

@@ -19,13 +19,13 @@ import {
 } from '../components';
 import { useIdentity, useRights, useTaskRights } from '../data/rights';
 import { useData } from '../data/use-data';
-import { code, describeResources, pairs } from '../editor/view';
 import { formatTime, humanize, shortTaskId } from '../format';
 import type { TaskDetail, TaskEvent, TaskRun } from '../schema';
 import { workloadHref } from '../shell/links';
 import { href, useQuery } from '../shell/router';
 import { TaskUsage } from '../usage/task';
 import { OUTPUTS_FILE, download, taskPath } from './api';
+import { code, describeResources, pairs } from './facts';
 import { historyHref } from './history';
 import { useTaskRun } from './history-api';
 import { KillButton, isActive } from './kill';

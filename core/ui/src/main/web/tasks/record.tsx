@@ -1,10 +1,10 @@
 /** What the history has recorded of a task. */
 import { Card, Facts } from '../components';
-import { code, describeResources } from '../editor/view';
 import { formatDuration, formatResource, formatTime, humanize } from '../format';
 import type { TaskRun } from '../schema';
 import { RoleLink } from '../shell/links';
 import { durationOf } from './history';
+import { code, describeResources } from './facts';
 
 const ARCHIVE_STATES: Record<string, string> = {
   pending: 'Waiting for the upload',

@@ -3,12 +3,12 @@ import { Loaded, Notice, PageHeader, Stat, Tabs } from '../components';
 import { type Query, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
 import { formatAmount, formatDuration, formatPercent, formatTime } from '../format';
-import { MachineCosts } from '../pools/costs';
 import type { UsageReport } from '../schema';
 import { href, useRoute } from '../shell/router';
 import { costTitle, hoursColumns, oversizedColumns } from './columns';
 import { ReportControls } from './dialogs';
 import { EvictionTable } from './evictions';
+import { MachineCosts } from './machine-costs';
 import { SeriesCharts } from './plots';
 import { ReportTable } from './report-table';
 

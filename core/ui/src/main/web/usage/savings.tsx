@@ -59,7 +59,7 @@ function Comparison({ report }: { report: SavingsReport }) {
         rowKey={(row) => row.name}
         columns={[
           { id: 'name', title: 'Sized for the peak', cell: (row) => SIZES[row.name] },
-          { id: 'bar', title: 'CPUs compared', cell: ({ name, size }) => <Meter total={largest} segments={[{ value: size.cpus, tone: name === 'pool' ? 'good' : 'info' }]} /> },
+          { id: 'bar', title: 'CPUs compared', cell: ({ name, size }) => <Meter total={largest} segments={[{ value: size.cpus, tone: SIZES[name] === SIZES.pool ? 'good' : 'info' }]} /> },
           ...sizeColumns<(typeof sizes)[number]>(report, (row) => row.size),
         ]}
       />

@@ -1,14 +1,17 @@
 import { useState } from 'preact/hooks';
-import { ClientTable, Ratio } from '../components';
+import { ClientTable, DialogButton, Field, FormDialog, Ratio, toast, useOverride } from '../components';
 import { call, withQuery } from '../data/http';
+import { useRights } from '../data/rights';
 import { useAction } from '../data/use-action';
 import type { WorkloadComponent } from '../schema';
+
+const scaleTo = (path: string, component: string, count: number, force: boolean) => call('PATCH', withQuery(path, { force }), { component, count });
 
 function ScaleForm({ path, component: { name, desired } }: { path: string; component: WorkloadComponent }) {
   const [edited, setEdited] = useState<string>();
   const action = useAction();
   const scale = async (force: boolean) => {
-    await call('PATCH', withQuery(path, { force }), { component: name, count: Number(edited ?? desired) });
+    await scaleTo(path, name, Number(edited ?? desired), force);
     setEdited(undefined);
   };
   const submit = (event: Event) => {
@@ -23,7 +26,32 @@ function ScaleForm({ path, component: { name, desired } }: { path: string; compo
   );
 }
 
-export function ComponentTable({ components, path, editable }: { components: WorkloadComponent[]; path: string; editable: boolean }) {
+interface ScaleProps {
+  id: string;
+  noun: string;
+  path: string;
+  component: WorkloadComponent;
+  advice: string;
+}
+
+function ScaleDialog({ id, noun, path, component: { name, desired }, advice, onClose }: ScaleProps & { onClose: () => void }) {
+  const [count, setCount] = useState(String(desired));
+  const override = useOverride();
+  const submit = () => override.attempt((force) => scaleTo(path, name, Number(count), force)).then(() => toast(`Scaling to ${count}.`));
+  return (
+    <FormDialog title={`Scale ${id}`} submit={`Scale ${noun}`} onSubmit={submit} onClose={onClose}>
+      <Field label={`Number of ${name}`} hint={advice}>
+        <input type="number" min={0} step={1} required value={count} onInput={(event) => setCount(event.currentTarget.value)} />
+      </Field>
+      {override.checkbox}
+    </FormDialog>
+  );
+}
+
+export const ScaleButton = (props: ScaleProps) => <DialogButton text="Scale">{(close) => <ScaleDialog {...props} onClose={close} />}</DialogButton>;
+
+export function ComponentTable({ kind, components, path }: { kind: string; components: WorkloadComponent[]; path: string }) {
+  const editable = useRights().changesKind(kind);
   const count = (row: WorkloadComponent) => (row.scalable ? <ScaleForm path={path} component={row} /> : <span class="muted">Not scalable</span>);
   return (
     <ClientTable

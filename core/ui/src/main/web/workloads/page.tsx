@@ -1,28 +1,38 @@
-/** The page for a workload of any kind, built on the generic workload API. */
+/** The page of a workload of any kind. It shows what the kind declares, or else the workload's report. */
 import { Card, CopyButton, ExternalLink, type Fact, Facts, Loaded, MayChange, Notice, PageHeader, StatusBadge, type Tab, Tabs } from '../components';
-import { apiPath } from '../data/http';
-import { useRights } from '../data/rights';
+import { apiPath, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
-import { formatNumber } from '../format';
-import { CodeView } from '../editor/view';
+import { CodeView, DefinitionView } from '../editor/view';
 import { EventTable } from '../events/list';
+import { formatNumber, shortTaskId, shortenIds } from '../format';
 import { Explain } from '../frameworks/explain';
-import type { WaitingWork, WorkloadDetail } from '../schema';
-import { RoleLink, listOfKind } from '../shell/links';
-import { href } from '../shell/router';
 import { logSearchTab } from '../logs/search';
+import type { DeclaredPage, WaitingWork, WorkloadDetail } from '../schema';
+import { RoleLink, workloadHref } from '../shell/links';
+import { href } from '../shell/router';
+import { LastFailure } from '../tasks/failure';
 import { pastTasksTab } from '../tasks/history';
 import { UsagePlots } from '../usage/plots';
+import { NamedVolumes } from '../volumes/named';
 import { ActionButtons, ActionRuns, useActions } from './actions';
-import { useCatalog } from './catalog';
+import { Addresses } from './addresses';
 import { ChildTable } from './child-table';
-import { ComponentTable } from './component-table';
+import { ComponentTable, ScaleButton } from './component-table';
+import { Content } from './content';
+import { type Kind, useKind, useList } from './kinds';
 import { RemovalButtons } from './removal';
-import { Reasons, useCauseTone, useCauses } from './status';
+import { SectionBody } from './section';
+import { Reasons, useCauses, useRow } from './status';
 import { WorkloadLogs, WorkloadTasks } from './tasks';
-import { VersionTable } from './versions';
+import { RollbackButton, VersionTable } from './versions';
 
 const ENDPOINTS_MAX = 200;
+
+interface Props {
+  workload: WorkloadDetail;
+  kind: Kind;
+  path: string;
+}
 
 function Access({ workload: { endpoints, hints, protected: isProtected } }: { workload: WorkloadDetail }) {
   const ports: Fact = ['Ports', isProtected ? 'Protected. Connect with moor exec or moor port-forward.' : 'Open to everyone on the network'];
@@ -51,39 +61,53 @@ function Waiting({ work, frameworkId, explained }: { work: WaitingWork; framewor
   );
 }
 
-function Details({ workload, path }: { workload: WorkloadDetail; path: string }) {
-  const { kind, id, definition } = workload;
-  const { frameworkId, plugin } = useCatalog().data?.kinds.find(({ name }) => name === kind) ?? {};
-  const tasks = frameworkId ? workload.tasks.map((task) => ({ ...task, frameworkId: task.frameworkId ?? frameworkId })) : [];
-  const repeated = workload.waiting.some((work) => work.waiting > 0 && work.sentences.includes(workload.message));
-  const { blocked, lines, notes } = useCauses(kind, id);
-  const tone = useCauseTone(kind, id);
-  const { changesKind, may } = useRights();
-  const { versions, actions = [], runs = [] } = useActions(path).data ?? {};
+/** The tabs that follow a kind's own. */
+function useCommonTabs({ workload: { id, definition, page }, kind: { kind, plugin, formats, noun, purpose }, path }: Props): Tab[] {
+  const { versions, runs = [] } = useActions(path).data ?? {};
+  const events = () => (
+    <>
+      {page && runs.length > 0 && <ActionRuns runs={runs} />}
+      <EventTable prefix="events." filter={{ kind, workload: id }} />
+    </>
+  );
+  const usage = page ? [{ id: 'usage', title: 'Usage', render: () => <UsagePlots kind={plugin} workload={id} /> }] : [];
+  const tabs: Tab[] = purpose === 'INFRASTRUCTURE' ? [] : [pastTasksTab(plugin, id), logSearchTab(plugin, id), ...usage];
+  tabs.push({ id: 'events', title: 'Events', render: events });
+  if (versions && !page?.parent) tabs.push({ id: 'history', title: 'History', render: () => <VersionTable kind={kind} noun={noun} path={path} /> });
+  const facts = page?.definitionFacts?.map(({ name, value }): Fact => [name, value]);
+  if (formats.length > 0) tabs.push({ id: 'definition', title: 'Definition', render: () => <DefinitionView kind={kind} id={id} facts={facts} /> });
+  else if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <CodeView label="Current definition" value={definition} /> });
+  return tabs;
+}
+
+function Report(props: Props) {
+  const { workload, kind, path } = props;
+  const { id, message } = workload;
+  const { frameworkId, plugin } = kind;
+  const tasks = workload.tasks.map((task) => ({ ...task, frameworkId: task.frameworkId ?? frameworkId }));
+  const repeated = workload.waiting.some((work) => work.waiting > 0 && work.sentences.includes(message));
+  const { blocked, lines, notes, tone } = useCauses(kind, id);
+  const runs = useActions(path).data?.runs ?? [];
   const overview = () => (
     <>
       <Access workload={workload} />
       {workload.children && <ChildTable rows={workload.children} />}
-      {workload.components.length > 0 && <ComponentTable components={workload.components} path={path} editable={changesKind(kind)} />}
+      {workload.components.length > 0 && <ComponentTable kind={kind.kind} components={workload.components} path={path} />}
       {runs.length > 0 && <ActionRuns runs={runs} />}
-      {plugin && <UsagePlots kind={plugin} workload={id} />}
+      <UsagePlots kind={plugin} workload={id} />
     </>
   );
   const tabs: Tab[] = [
     { id: 'overview', title: 'Overview', render: overview },
     { id: 'tasks', title: 'Tasks', count: tasks.length, render: () => <WorkloadTasks tasks={tasks} /> },
-    ...(plugin ? [pastTasksTab(plugin, id), logSearchTab(plugin, id)] : []),
-    ...(may('readFiles') ? [{ id: 'logs', title: 'Logs', render: () => <WorkloadLogs tasks={tasks} /> }] : []),
-    { id: 'events', title: 'Events', render: () => <EventTable prefix="events." filter={{ kind, workload: id }} /> },
+    { id: 'logs', title: 'Logs', needs: 'readFiles', render: () => <WorkloadLogs tasks={tasks} /> },
+    ...useCommonTabs(props),
   ];
-  const mayRollBack = changesKind(kind) && actions.some(({ name, available }) => name === 'rollback' && available);
-  if (versions) tabs.push({ id: 'versions', title: 'Versions', render: () => <VersionTable path={path} mayRollBack={mayRollBack} /> });
-  if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <CodeView label="Current definition" value={definition} /> });
   return (
     <>
       <Reasons tone="warn" sentences={notes} />
       {blocked && <Reasons tone={tone} sentences={lines} />}
-      {workload.message && !repeated && !blocked && <Notice tone={workload.state === 'FAILED' ? 'bad' : 'neutral'}>{workload.message}</Notice>}
+      {message && !repeated && !blocked && <Notice tone={workload.state === 'FAILED' ? 'bad' : 'neutral'}>{message}</Notice>}
       {workload.notes?.map((note) => <Notice key={note} tone="neutral">{note}</Notice>)}
       {workload.waiting.map((work) => work.waiting > 0 && <Waiting key={work.id} work={work} frameworkId={frameworkId} explained={blocked} />)}
       <Tabs label="Workload" tabs={tabs} />
@@ -91,34 +115,109 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   );
 }
 
-export function WorkloadPage({ kind, id }: { kind: string; id: string }) {
-  const path = apiPath('workloads', kind, id);
-  const result = useData<WorkloadDetail>(path);
-  const { data } = result;
+function Problems({ workload: { id }, kind, page: { notices, reasons, advice = [], waiting, failure } }: Props & { page: DeclaredPage }) {
+  const { blocked, lines, notes, tone } = useCauses(kind, id);
+  const own = reasons.length > 0 && !blocked;
+  const said = (line: string) => notices.some((notice) => notice.includes(line));
+  // The status message of work that has ended would only repeat its failure.
+  const repeats = failure && !blocked && kind.purpose !== 'SERVING';
+  const sentences = own ? reasons : lines.filter((line) => !said(line) && !repeats);
+  const explained = failure?.task && sentences.some((line) => shortenIds(line).includes(shortTaskId(failure.task!.taskId)));
+  const controls = (advice.length > 0 || waiting) && (
+    <>
+      <span>
+        <Content content={advice} scope={{ kind: kind.kind, id }} />
+      </span>
+      {waiting && <Explain plugin={kind.plugin} id={id} />}
+    </>
+  );
+  return (
+    <>
+      <Reasons tone="bad" sentences={notices} />
+      <Reasons tone="warn" sentences={notes} />
+      <Reasons tone={own && tone === 'neutral' ? 'info' : tone} sentences={sentences}>
+        {controls}
+      </Reasons>
+      {failure && <LastFailure frameworkId={kind.frameworkId} {...failure.task} cause={explained ? undefined : failure.cause} />}
+    </>
+  );
+}
+
+function Declared(props: Props & { page: DeclaredPage }) {
+  const { workload, page } = props;
+  const scope = { kind: workload.kind, id: workload.id };
+  const own = page.tabs.map((section, index): Tab => ({ id: section.id ?? section.title, title: section.title, render: () => <SectionBody section={section} scope={scope} first={index === 0} /> }));
+  const cards = page.cards.map((section) => (
+    <Card key={section.title} title={section.title} actions={section.buttons && <Content content={section.buttons} scope={scope} />}>
+      <SectionBody section={section} scope={scope} />
+    </Card>
+  ));
+  return (
+    <>
+      <Problems {...props} />
+      {cards.length > 1 ? <div class="columns">{cards}</div> : cards}
+      {page.addresses && <Addresses {...page.addresses} role={workload.role} />}
+      <Tabs label="Workload" tabs={[...own, ...useCommonTabs(props)]} />
+    </>
+  );
+}
+
+function Controls({ workload, kind: { kind, noun, formats }, path }: Props) {
+  const { id, page, components } = workload;
+  const scalable = components.find((component) => component.scalable);
+  const buttons = page?.buttons ?? (formats.length > 0 ? [{ type: 'edit' as const, text: 'Edit', id }] : []);
+  return (
+    <MayChange kind={kind}>
+      <Content content={buttons} scope={{ kind, id }} />
+      {page?.scaling && scalable && <ScaleButton id={id} noun={noun} path={path} component={scalable} advice={page.scaling} />}
+      <ActionButtons id={id} noun={noun} path={path} except={page?.placedActions} />
+      {!page?.placedActions.includes('rollback') && <RollbackButton noun={noun} path={path} />}
+      <RemovalButtons workload={workload} noun={noun} path={path} />
+    </MayChange>
+  );
+}
+
+function Status({ workload: { kind, id, page, paused, scaling, state } }: { workload: WorkloadDetail }) {
+  const row = useRow(kind, page && !page.status ? id : undefined);
+  if (!page) return <StatusBadge status={paused ? 'PAUSED' : scaling ? 'SCALING' : state} />;
+  const status = page.status ? (paused ? 'PAUSED' : page.status) : (row?.details.phase ?? row?.status);
+  return status ? <StatusBadge status={status} /> : null;
+}
+
+export function WorkloadPage({ kind: name, id }: { kind: string; id: string }) {
+  const path = apiPath('workloads', name, id);
+  const result = useData<WorkloadDetail>(withQuery(path, { view: 'page' }));
+  const kind = useKind(name);
+  const list = useList(name);
+  const workload = result.data;
+  const { summary, parent } = workload?.page ?? {};
+  const description = workload && (
+    <>
+      {summary ? <Content content={summary} scope={{ kind: name, id }} /> : `Kind ${name}`}
+      {summary?.length === 0 ? 'Role ' : ' · role '}
+      <RoleLink role={workload.role} />
+    </>
+  );
+  const details = (shown: WorkloadDetail, own: Kind) => (
+    <>
+      {shown.page ? <Declared workload={shown} kind={own} path={path} page={shown.page} /> : <Report workload={shown} kind={own} path={path} />}
+      <NamedVolumes filter={{ workload: shown.id, role: shown.role }} />
+    </>
+  );
   return (
     <>
       <PageHeader
         title={id}
-        parent={listOfKind(kind)}
-        status={data && <StatusBadge status={data.paused ? 'PAUSED' : data.scaling ? 'SCALING' : data.state} />}
-        description={data && [`Kind ${kind}, role `, <RoleLink role={data.role} />]}
+        parent={parent ? [parent.title, workloadHref(name, parent.id)] : list && [list.title, href(list.route)]}
+        status={workload && <Status workload={workload} />}
+        description={description}
       >
-        {data && (
-          <MayChange kind={kind}>
-            {kind === 'engine' && (
-              <a class="button" href={href(['engines', id, 'edit'])}>
-                Edit
-              </a>
-            )}
-            <ActionButtons id={id} path={path} />
-            <RemovalButtons workload={data} path={path} />
-          </MayChange>
-        )}
+        {workload && kind && <Controls workload={workload} kind={kind} path={path} />}
       </PageHeader>
       {result.error?.status === 404 ? (
-        <Notice tone="bad">{`There is no workload '${id}' of kind '${kind}'.`}</Notice>
+        <Notice tone="bad">{`There is no workload '${id}' of kind '${name}'.`}</Notice>
       ) : (
-        <Loaded result={result}>{(workload) => <Details workload={workload} path={path} />}</Loaded>
+        <Loaded result={result}>{(shown) => kind && details(shown, kind)}</Loaded>
       )}
     </>
   );

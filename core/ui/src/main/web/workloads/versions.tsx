@@ -1,60 +1,109 @@
 /** The versions of a workload of any kind, their differences, and rollbacks. */
-import { type Column, Dialog, DialogButton, FormDialog, Loaded, Table, Time } from '../components';
+import { useState } from 'preact/hooks';
+import { Badge, ClientTable, type Column, Dialog, DialogButton, Empty, Field, FormDialog, Loaded, StatusBadge, Time } from '../components';
 import { withQuery } from '../data/http';
+import { useRights } from '../data/rights';
 import { useData } from '../data/use-data';
+import { pretty } from '../editor/json';
 import { CodeView } from '../editor/view';
+import { formatTime } from '../format';
 import type { WorkloadDiff, WorkloadVersions } from '../schema';
-import { runAction } from './actions';
+import { runAction, useActions } from './actions';
 
 type Version = WorkloadVersions['versions'][number];
 
-function Changes({ path, from, to }: { path: string; from: string; to: string }) {
-  const result = useData<WorkloadDiff>(withQuery(path, { view: 'diff', from, to }), { intervalMillis: Infinity });
-  return <Loaded result={result}>{({ before, after }) => <CodeView label="Changes" before={before} value={after} />}</Loaded>;
+interface Target {
+  noun: string;
+  path: string;
 }
 
-function columns(path: string, versions: Version[], mayRollBack: boolean): Column<Version>[] {
-  const current = versions[0]?.version ?? '';
-  const buttons = ({ version }: Version) => {
-    const older = versions[versions.findIndex((other) => other.version === version) + 1]?.version;
-    return (
-      <div class="row">
-        {older && (
-          <DialogButton text="Changes" label={`Changes of ${version}`}>
-            {(close) => (
-              <Dialog wide title={`Changes of ${version}`} onClose={close}>
-                <Changes path={path} from={older} to={version} />
-              </Dialog>
-            )}
-          </DialogButton>
-        )}
-        {mayRollBack && version !== current && (
-          <DialogButton text="Roll back" label={`Roll back to ${version}`}>
-            {(close) => (
-              <FormDialog wide danger title={`Roll back to ${version}`} submit="Roll back workload" onSubmit={() => runAction(path, 'rollback', { to: version })} onClose={close}>
-                <p>This restores the definition of {version}, but keeps the number of instances.</p>
-                <Changes path={path} from={current} to={version} />
-              </FormDialog>
-            )}
-          </DialogButton>
-        )}
-      </div>
-    );
+const useVersions = (path: string, intervalMillis: number) => useData<WorkloadVersions>(withQuery(path, { view: 'versions', definitions: false }), { intervalMillis });
+
+const useMayRollBack = (path: string) => !!useActions(path).data?.actions.some(({ name, available }) => name === 'rollback' && available);
+
+/** A kind may name its versions by their times. */
+const nameOf = (version: string): string => (/^\d{4}-\d\d-\d\dT/.test(version) ? formatTime(version) : version);
+
+/** With `keepCount`, the number of instances is not a difference. A version compared with itself is shown whole. */
+function Changes({ path, from, to, keepCount }: { path: string; from: string; to: string; keepCount?: boolean }) {
+  const compare = ({ before, after }: WorkloadDiff) => {
+    const value = keepCount ? { ...after, instances: before.instances, scaling: before.scaling } : after;
+    if (from === to) return <CodeView label="Changes" value={value} />;
+    return pretty(value) === pretty(before) ? <Empty>The definitions are identical.</Empty> : <CodeView label="Changes" before={before} value={value} />;
   };
-  return [
-    { id: 'version', title: 'Version', value: ({ version }) => version },
+  return <Loaded result={useData<WorkloadDiff>(withQuery(path, { view: 'diff', from, to }), { intervalMillis: Infinity })}>{compare}</Loaded>;
+}
+
+function CompareDialog({ path, version, versions, onClose }: { path: string; version: string; versions: string[]; onClose: () => void }) {
+  const [other, setOther] = useState(versions[versions.indexOf(version) + 1] ?? version);
+  return (
+    <Dialog wide title={`Version ${nameOf(version)}`} onClose={onClose}>
+      <Field label="Compare with">
+        <select value={other} onChange={(event) => setOther(event.currentTarget.value)}>
+          {versions.map((option) => (
+            <option value={option}>{option === version ? 'Nothing: show the whole definition' : nameOf(option)}</option>
+          ))}
+        </select>
+      </Field>
+      <Changes path={path} from={other} to={version} />
+    </Dialog>
+  );
+}
+
+function RollbackDialog({ noun, path, version, onClose }: Target & { version: string; onClose: () => void }) {
+  const [target] = useState(version);
+  return (
+    <FormDialog wide danger title={`Roll back to ${nameOf(target)}`} submit={`Roll back ${noun}`} onSubmit={() => runAction(path, 'rollback', { to: target })} onClose={onClose}>
+      <p>This restores that definition, keeps the number of instances, and overrides any change in progress.</p>
+      <Changes path={path} from="0" to={target} keepCount />
+    </FormDialog>
+  );
+}
+
+/** Rolls back to the version that the kind suggests when the dialog opens. */
+function DefaultRollback({ onClose, ...target }: Target & { onClose: () => void }) {
+  const { data, error, loading } = useVersions(target.path, Infinity);
+  if (data?.rollbackVersion) return <RollbackDialog {...target} version={data.rollbackVersion} onClose={onClose} />;
+  return loading ? null : (
+    <Dialog title="Roll back" onClose={onClose}>
+      <p>{error?.message ?? 'There is no earlier definition to return to.'}</p>
+    </Dialog>
+  );
+}
+
+export function RollbackButton(target: Target) {
+  return useMayRollBack(target.path) ? <DialogButton text="Roll back">{(close) => <DefaultRollback {...target} onClose={close} />}</DialogButton> : null;
+}
+
+export function VersionTable({ kind, noun, path }: Target & { kind: string }) {
+  const result = useVersions(path, 5_000);
+  const versions = result.data?.versions.map(({ version }) => version) ?? [];
+  const { changesKind } = useRights();
+  const mayRollBack = useMayRollBack(path) && changesKind(kind);
+  const buttons = ({ version }: Version) => (
+    <>
+      {mayRollBack && version !== versions[0] && (
+        <DialogButton text="Roll back" label={`Roll back to ${version}`} class="small">
+          {(close) => <RollbackDialog noun={noun} path={path} version={version} onClose={close} />}
+        </DialogButton>
+      )}{' '}
+      <DialogButton text="Changes" label={`Changes in ${version}`} class="small">
+        {(close) => <CompareDialog path={path} version={version} versions={versions} onClose={close} />}
+      </DialogButton>
+    </>
+  );
+  const columns: Column<Version>[] = [
+    { id: 'version', title: 'Version', value: ({ version }) => version, cell: ({ version }) => [nameOf(version), ' ', version === versions[0] && <Badge tone="info">current</Badge>] },
     { id: 'at', title: 'Created', cell: ({ at }) => <Time iso={at} /> },
     { id: 'author', title: 'By', value: ({ author }) => author },
-    { id: 'changed', title: 'Changed', value: ({ changed }) => changed.join(', ') },
-    { id: 'actions', title: 'Actions', cell: buttons },
+    { id: 'changed', title: 'Changed fields', value: ({ version, changed }) => changed.join(', ') || (version === versions.at(-1) ? 'Oldest version' : 'None') },
+    {
+      id: 'outcome',
+      title: 'Outcome',
+      value: ({ outcome, failure }) => [outcome, failure].join(' '),
+      cell: ({ outcome, failure }) => [outcome && <StatusBadge status={outcome} />, <small>{failure}</small>],
+    },
+    { id: 'actions', title: 'Actions', numeric: true, cell: buttons },
   ];
-}
-
-export function VersionTable({ path, mayRollBack }: { path: string; mayRollBack: boolean }) {
-  const result = useData<WorkloadVersions>(withQuery(path, { view: 'versions', definitions: false }), { intervalMillis: 5_000 });
-  return (
-    <Loaded result={result}>
-      {({ versions }) => <Table title="Versions" rows={versions} rowKey={({ version }) => version} columns={columns(path, versions, mayRollBack)} />}
-    </Loaded>
-  );
+  return <Loaded result={result}>{(all) => <ClientTable title="Versions" prefix="versions." columns={columns} rows={all.versions} rowKey={({ version }) => version} />}</Loaded>;
 }

@@ -160,7 +160,9 @@ class ConsoleListsTest extends PageTest {
         assertThat(names()).hasCount(1);
 
         assertThat(pathsFetchedInAMinute(true)).isEmpty();
-        assertThat(pathsFetchedInAMinute(false)).isEqualTo("access/rights lists/agents restore summary workloads");
+        assertThat(pathsFetchedInAMinute(false))
+                .isEqualTo("access/rights lists/agents restore summary workloads"
+                        + " workloads/batch workloads/cron workloads/pod workloads/service");
     }
 
     @Test

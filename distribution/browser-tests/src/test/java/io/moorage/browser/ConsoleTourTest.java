@@ -58,6 +58,11 @@ class ConsoleTourTest extends PageTest {
             "waiting",
             "crashing",
             "job-usage",
+            "stored-past-tasks",
+            "stored-usage",
+            "stored-events",
+            "step-events",
+            "job-events",
             "workflow-usage",
             "step-usage");
 
@@ -133,7 +138,7 @@ class ConsoleTourTest extends PageTest {
         pages.put("job", "/jobs/transform");
         pages.put("batch", "/batches/thumbnails");
         pages.put("workflow", "/batches/release");
-        pages.put("stored", "/stored/daily");
+        pages.put("stored", "/batches/daily");
         pages.put("step", "/batches/release--test");
         pages.put("engine", "/workloads/engine/training");
         pages.put("pool", "/pools/burst");

@@ -143,7 +143,7 @@ class FormatEditorTest extends DetailPageTest {
     @Test
     void shouldCreateAndEditAnEngine() {
         visit("/engines");
-        link("Create a cluster").click();
+        link("Create an engine").click();
         assertThat(button("Review")).isEnabled();
         var text =
                 "moorage: 1\nkind: engine\nid: own\ncomponents: {main: {instances: 0}}\ntemplate: {components: {main: {command: sleep 3600, scalable: true}}}\n";

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ class JobPagesTest extends DetailPageTest {
         submit("Cancel runs", "Cancel all runs");
 
         assertThat(row("running")).hasCount(0);
-        assertThat(up.api().get("/v1/scheduler/status/slow").get("history").findValuesAsText("outcome"))
+        assertThat(up.api().get("/v1/scheduler/job/slow?embed=moorage.explain").at("/moorage.explain/history").findValuesAsText("outcome"))
                 .containsExactly("KILLED", "KILLED");
     }
 
@@ -83,7 +84,7 @@ class JobPagesTest extends DetailPageTest {
         assertNoMarkupRendered();
 
         tab("Timeline").click();
-        assertThat(region("Timeline")).containsText("Task 1");
+        assertThat(region("Timeline")).containsText(Pattern.compile("grid\\.\\w+\\.1\\."));
         tab("Dependencies").click();
         link("report waiting 0/1").click();
         assertThat(page.getByTestId("why")).containsText("Waiting for job 'grid'");
@@ -118,7 +119,7 @@ class JobPagesTest extends DetailPageTest {
 
         button("Sort by Task").click();
         assertThat(row("Task 0")).containsText("succeeded");
-        assertThat(bytesPerSecond("/large/")).isBetween(1.0, 50_000.0);
+        assertThat(bytesPerSecond("/large?")).isBetween(1.0, 50_000.0);
         button("Last page").click();
         page.reload();
         assertThat(row("Task 99999")).isVisible();

@@ -59,6 +59,7 @@ class JobsAndBatchesTest extends DetailPageTest {
         assertThat(page.getByTestId("tail")).containsText("hello from the job");
         assertThat(region("Failure")).containsText("Last lines of stdout");
         assertThat(page.getByTestId("last-lines")).hasText("hello from the job");
+        screenshot("failed-run");
     }
 
     @Test
@@ -168,7 +169,7 @@ class JobsAndBatchesTest extends DetailPageTest {
         button("Retry failed tasks").click();
 
         // then
-        assertThat(region("Progress")).containsText("4 of 4 done, took");
+        assertThat(region("Progress")).containsText("4 of 4 done Took");
         assertThat(region("Failure")).hasCount(0);
         assertThat(batch("halved").path("succeeded").asInt()).isEqualTo(4);
         var after = taskIds("halved");

@@ -48,15 +48,15 @@ class PluginPagesTest extends PageTest {
         visit("/workloads/service/%2Fteam%2Fweb");
         assertThat(pageStatus()).hasText("ready");
 
-        page.getByLabel("Count of instances").fill("2");
-        button("Scale instances").click();
+        button("Scale").click();
+        page.getByLabel("Number of instances").fill("2");
+        button("Scale service").click();
         assertThat(page.locator("main")).containsText("2 of 2");
-        tab("Logs").click();
         assertThat(page.getByTestId("tail")).containsText("started");
         page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/workload.png")));
 
         button("Remove").click();
-        button("Remove workload").click();
+        button("Remove service").click();
         up.await("the app is removed", () -> client.get("/v2/apps/team/web").notFound());
     }
 

@@ -52,7 +52,7 @@ class RightsPageTest extends DetailPageTest {
     void shouldOfferAnOperatorEverything() throws Exception {
         signIn("olga", "", "Operator");
 
-        assertActions("/services/%2Fblue", "Edit", "Scale", "Restart", "Roll back", "Remove");
+        assertActions("/services/%2Fblue", "Edit", "Scale", "Restart", "Kill", "Roll back", "Remove");
         assertActions(agentRoute(), "Deactivate", "Drain");
         assertActions("/roles/red", "Edit quota", "Edit weight", "Edit priority");
         assertActions(taskRoute("blue"), "Signal", "Kill");
@@ -71,7 +71,7 @@ class RightsPageTest extends DetailPageTest {
             assertThat(page.locator("main .page-header .button, main .page-header button, main td button"))
                     .hasCount(0);
         }
-        for (var route : List.of("/jobs/nightly", "/stored/report", "/roles/red", agentRoute(), taskRoute("blue"))) {
+        for (var route : List.of("/jobs/nightly", "/batches/report", "/roles/red", agentRoute(), taskRoute("blue"))) {
             assertActions(route);
         }
         assertTabs("Logs", "Files", "Events", "Usage");

@@ -88,7 +88,7 @@ class RulesAndIngressPagesTest extends DetailPageTest {
                         + certificate.certificate().getSubjectX500Principal().getName());
         assertThat(rowsOf("Certificates").last()).hasText("admin.testrejectedadmin-tls");
         assertThat(region("Ingress")).containsText("the certificate is only for other.test");
-        assertThat(region("Summary")).containsText("pw from db/password, on change: restart");
+        assertThat(region("Summary")).containsText("db/password=onChange: restart");
         assertThat(page.locator("a[href='https://shop.test:8443/api']")).isVisible();
         screenshot("ingress");
         setSecret("admin-tls", TestCertificate.of("admin.test").pem());

@@ -199,9 +199,10 @@ class ServicePageTest extends DetailPageTest {
     }
 
     private static String podTask() {
+        var pod = "/moorage/v1/workloads/pod/duo";
         up.await(
-                "the pod has an instance",
-                () -> up.api().get("/v2/instances/duo").path("total").asInt() == 1);
-        return up.api().get("/v2/instances/duo").at("/items/0/tasks/0/id").asText();
+                "the pod has one instance",
+                () -> up.api().get(pod).path("tasks").size() == 2);
+        return up.api().get(pod).at("/tasks/0/id").asText();
     }
 }

@@ -45,7 +45,7 @@ class StackPagesTest extends DetailPageTest {
         assertThat(page.locator(".page-header")).containsText("one instance on every matching agent");
         assertThat(button("Restart")).isVisible();
         assertThat(button("Scale")).hasCount(0);
-        tab("Configuration files").click();
+        tab("Definition").click();
         assertThat(region("etc/ship.conf").locator("pre")).hasText("level {{LEVEL}}\n" + MARKUP);
         assertThat(region("peers")).containsText("on change: SIGHUP");
         screenshot("configuration-files");
@@ -82,14 +82,13 @@ class StackPagesTest extends DetailPageTest {
 
         visit("/pods/%2Fshop");
 
-        assertThat(page.locator(".containers"))
+        assertThat(row("prepare"))
                 .hasText(Pattern.compile("prepare init.*finished.*app.*running.*agent sidecar.*running"));
         assertThat(log()).containsText("serving");
         screenshot("pod-containers");
-        tab("Configuration files").click();
-        assertThat(region("app: a")).containsText("not a template");
         tab("Definition").click();
-        assertThat(region("Summary")).containsText(Pattern.compile("Init container prepare.*Sidecar agent"));
+        assertThat(region("app: a")).containsText("not a template");
+        assertThat(region("Summary")).containsText(Pattern.compile("Container prepare.*init.*Container agent.*sidecar"));
     }
 
     @Test
@@ -140,9 +139,9 @@ class StackPagesTest extends DetailPageTest {
         assertThat(log()).containsText(MARKUP + " 010");
         assertNoMarkupRendered();
 
-        visit("/stored/daily");
+        visit("/batches/daily");
         assertThat(link(run)).isVisible();
-        submit("Remove", "Remove definition");
+        submit("Remove", "Remove job");
         assertThat(link(run)).isVisible();
         assertThat(up.api().get("/moorage/v1/batch/_stored").toString()).doesNotContain("daily");
     }
@@ -156,7 +155,7 @@ class StackPagesTest extends DetailPageTest {
         type(json(stored.formatted("id", 32)));
         assertThat(region("Validation")).containsText("a stored workflow has this ID");
 
-        visit("/stored/taken/edit");
+        visit("/batches/taken/edit");
         assertThat(editor()).containsText("command: date");
         type(up.api().get(path).get("definition").toString().replace("date", "uptime"));
         button("Review").click();

@@ -21,6 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 class TenantConsoleTest extends DetailPageTest {
     private static final Path GUIDES = Path.of("../../core/ui/src/main/web/manual/guides.ts");
+    private static final List<Path> DECLARED_GUIDES = List.of(
+            Path.of("../../frameworks/pools/src/main/java/io/moorage/pools/PoolPage.java"),
+            Path.of("../../frameworks/engines/src/main/java/io/moorage/engines/EngineKind.java"));
+    private static final Pattern DECLARED_GUIDE = Pattern.compile("\\.guide\\(\"([^\"]+)");
     private static final Pattern MANUAL_ROUTE = Pattern.compile("(?<=['\"]#)/manual/[^'\"]+");
     private static final Pattern SECTION = Pattern.compile("id=\"section-([^\"]+)");
 
@@ -86,6 +90,10 @@ class TenantConsoleTest extends DetailPageTest {
         var links = new ArrayDeque<>(routesIn(Files.readString(GUIDES)));
         assertThat(links).isNotEmpty();
         links.add("/manual");
+        for (var file : DECLARED_GUIDES) {
+            var guide = DECLARED_GUIDE.matcher(Files.readString(file)).results().findFirst();
+            links.add("/manual/" + guide.orElseThrow().group(1));
+        }
 
         var targets = new HashSet<String>();
         while (!links.isEmpty()) {

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -54,7 +55,7 @@ class WorkloadPageTest extends DetailPageTest {
         assertThat(page.locator("table[aria-label='Recent actions']")).containsText("pause");
         submit("Resume", "Resume workload");
 
-        page.getByText("Versions").click();
+        tab("History").click();
         submit("Roll back to v1", "Roll back workload");
         assertThat(row("v3")).containsText("env");
     }
@@ -123,21 +124,24 @@ class WorkloadPageTest extends DetailPageTest {
 
     @Test
     void shouldDismissOrOverrideTheRejectionOfAChangeDuringADeployment() throws IOException {
-        up.services().create(json("{'id':'/stuck','cmd':'sleep 3600','cpus':999,'mem':16}"));
-        visit("/workloads/service/%2Fstuck");
+        engine("stuck", "'part':{'scalable':true,'count':1}");
+        page.route("**/workloads/engine/stuck?force=false", route -> route.fulfill(new Route.FulfillOptions()
+                .setStatus(409)
+                .setBody(json("{'message':'A deployment is in progress.'}"))));
+        visit("/workloads/engine/stuck");
         var toast = page.getByTestId("outcome");
-        page.getByLabel("Count of instances").fill("3");
+        page.getByLabel("Count of part").fill("3");
 
-        button("Scale instances").click();
+        button("Scale part").click();
         assertThat(button("Override the deployment")).isFocused();
         button("Dismiss").click();
         assertThat(toast).isEmpty();
-        assertThat(up.services().app("/stuck").path("instances").asInt()).isOne();
+        assertThat(up.api().get(ENGINES + "/stuck").path("desired").asInt()).isOne();
 
-        button("Scale instances").click();
+        button("Scale part").click();
         button("Override the deployment").click();
-        assertThat(toast).hasText("Scale instances: done.");
-        assertThat(up.services().app("/stuck").path("instances").asInt()).isEqualTo(3);
+        assertThat(toast).hasText("Scale part: done.");
+        assertThat(up.api().get(ENGINES + "/stuck").path("desired").asInt()).isEqualTo(3);
     }
 
     private static void engine(String id, String components) throws IOException {

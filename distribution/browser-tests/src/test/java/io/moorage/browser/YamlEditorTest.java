@@ -223,7 +223,7 @@ class YamlEditorTest extends DetailPageTest {
                 "/jobs/big", "/v1/scheduler/definition/big",
                 "/pods/%2Fpod", "/v2/definition/pod",
                 "/services/%2Fbig", "/v2/definition/big",
-                "/stored/kept", "/moorage/v1/batch/_stored/kept");
+                "/batches/kept", "/moorage/v1/batch/_stored/kept");
         for (var entry : definitions.entrySet()) {
             var stored = up.api().get(entry.getValue()).get("definition");
 

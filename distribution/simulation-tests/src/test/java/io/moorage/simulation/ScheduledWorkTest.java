@@ -516,7 +516,7 @@ class ScheduledWorkTest {
     }
 
     private JsonNode status() {
-        return cron.get(SCHEDULER + "status/j");
+        return cron.get(SCHEDULER + "job/j?embed=moorage.explain").path("moorage.explain");
     }
 
     private List<String> history(String field) {

@@ -2,6 +2,7 @@ package io.moorage.cron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.TaskState;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -11,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DetailRoutesTest extends CronScenario {
+    private static final String WORKLOADS = "/moorage/v1/workloads/cron/";
     private static final String YEARLY = "'schedule':'0 0 1 6 *'";
 
     @Test
@@ -39,10 +41,10 @@ class DetailRoutesTest extends CronScenario {
             depend("j" + i, "'parents':['j%d']".formatted(i - 1));
         }
 
-        var status = host.get("/v1/scheduler/status/j5");
+        var graph = page("j5").at("/tabs/1");
 
-        assertThat(status.get("graph").findValuesAsText("name")).hasSize(100).contains("j0", "j99");
-        assertThat(status.get("graphTruncated").asBoolean()).isTrue();
+        assertThat(graph.get("nodes").findValuesAsText("id")).hasSize(100).contains("j0", "j99");
+        assertThat(graph.get("lines").toString()).contains("nearest 100 jobs");
     }
 
     @Test
@@ -51,8 +53,8 @@ class DetailRoutesTest extends CronScenario {
         depend("b", "'parents':['a'],'role':'red'");
         host.actAs(Requester.of(List.of(new Role("blue")), LaunchPolicy.NONE));
 
-        assertThat(host.get("/v1/scheduler/status/a").get("graph")).hasSize(1);
-        assertThat(status("GET", "status/b")).isEqualTo(400);
+        assertThat(page("a").get("tabs").findValuesAsText("id")).containsExactly("runs");
+        assertThat(host.request("GET", WORKLOADS + "b?view=page", "").status()).isEqualTo(404);
         assertThat(status("GET", "definition/b")).isEqualTo(400);
         assertThat(post("definition", body("b", YEARLY)).status()).isEqualTo(409);
     }
@@ -73,5 +75,22 @@ class DetailRoutesTest extends CronScenario {
                 .filteredOn(SimTask::killWanted)
                 .extracting(task -> task.info().taskId())
                 .containsExactly(first);
+    }
+
+    @Test
+    void shouldKillARunThroughTheCommonRouteOnlyWithForce() {
+        create("a", EVERY_MINUTE);
+        host.advance(MINUTE);
+        var path = WORKLOADS + "a?replace=" + onlyTask("a").info().taskId().value();
+
+        assertThat(host.request("POST", path, "").status()).isEqualTo(422);
+        assertThat(onlyTask("a").killWanted()).isFalse();
+        assertThat(host.request("POST", path + "&force=true", "").status()).isEqualTo(200);
+
+        assertThat(host.live("a")).singleElement().matches(SimTask::killWanted);
+    }
+
+    private JsonNode page(String id) {
+        return host.get(WORKLOADS + id + "?view=page").get("page");
     }
 }

@@ -36,6 +36,7 @@ import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.notify.Observation;
+import io.moorage.workload.page.KindPage;
 import io.moorage.workload.spec.Admission;
 import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.ParameterProblem;
@@ -73,6 +74,15 @@ record EngineKind(
     @Override
     public Optional<WorkloadHistory> workloadHistory() {
         return Optional.of(history);
+    }
+
+    @Override
+    public Optional<KindPage> kindPage(Turn turn) {
+        return Optional.of(
+                new KindPage("Engines", "Clusters of engines such as Flink, Ray and Hadoop.", KindPage.Purpose.OTHER)
+                        .address("engines")
+                        .guide("workloads/engines?section=failures")
+                        .example("engine", "Engine", "moorage: 1\nkind: engine\nid: dask\ntemplate: dask\n"));
     }
 
     @Override

@@ -12,6 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DetailRoutesTest extends DeploymentScenario {
+    private static final String PAGE = "/moorage/v1/workloads/service/web?view=page";
+    private static final String INSTANCES = "/moorage/v1/workloads/service/web?view=table&table=Instances";
     private static final String APP = "{'id':'web','cmd':'VALUE','cpus':0.1,'instances':3}";
     private static final String POD =
             "{'id':'web','containers':[{'name':'a','exec':{'command':{'shell':'VALUE'}},'resources':{'cpus':1,'mem':32}}]}";
@@ -54,10 +56,16 @@ class DetailRoutesTest extends DeploymentScenario {
         assertThat(status.at("/outdated/running").asInt()).isEqualTo(200);
         assertThat(status.at("/current/running").asInt()).isEqualTo(2);
         assertThat(status.toString()).hasSizeLessThan(1000);
-        assertThat(host.get("/v2/instances/web").get("items")).hasSize(50);
-        assertThat(host.get("/v2/instances/web?q=current").get("total").asInt()).isEqualTo(2);
-        assertThat(host.get("/v2/instances/web?sort=-version&limit=3").findValuesAsText("outdated"))
-                .containsExactly("false", "false", "true");
+        assertThat(host.get(PAGE).toString())
+                .contains("New instances 2 running", "Old instances 200 running")
+                .hasSizeLessThan(5000);
+        assertThat(host.get(INSTANCES).get("items")).hasSize(50);
+        assertThat(host.get(INSTANCES + "&q=current").get("total").asInt()).isEqualTo(2);
+        assertThat(host.get(INSTANCES + "&sort=-Version&limit=3").findValuesAsText("text"))
+                .filteredOn(List.of("current", "old")::contains)
+                .containsExactly("current", "current", "old");
+        send("GET", INSTANCES + "&sort=color", "", 400);
+        send("GET", INSTANCES.replace("Instances", "Colors"), "", 404);
     }
 
     @Test
@@ -77,7 +85,7 @@ class DetailRoutesTest extends DeploymentScenario {
         var revision = host.get("/v2/definition/web").get("revision").asText();
         host.actAs(Requester.of(List.of(new Role("blue")), LaunchPolicy.NONE));
 
-        List.of("status", "instances", "definition").forEach(route -> send("GET", "/v2/" + route + "/web", "", 404));
+        List.of("/v2/status/web", "/v2/definition/web", PAGE, INSTANCES).forEach(path -> send("GET", path, "", 404));
         send("POST", "/v2/definition?revision=" + revision, APP, 412);
         send("POST", "/v2/definition", APP, 409);
     }

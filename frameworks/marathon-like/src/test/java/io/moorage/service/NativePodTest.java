@@ -132,10 +132,13 @@ class NativePodTest {
                 assertThat(Stream.of(
                                         "/v2/apps?embed=apps.tasks&embed=moorage.explain",
                                         "/v2/pods/::status",
-                                        "/v2/status/q",
-                                        "/v2/instances/q")
+                                        "/v2/status/q")
                                 .map(path -> cluster.get(path).status()))
                         .containsOnly(200);
+                var kind = next.equals(plain) ? "service" : "pod";
+                assertThat(cluster.get("/moorage/v1/workloads/%s/q?view=table&table=Instances".formatted(kind))
+                                .status())
+                        .isEqualTo(200);
             }
             assertThat(cluster.tasks()).hasSize(next.equals(plain) ? 1 : 2);
         }

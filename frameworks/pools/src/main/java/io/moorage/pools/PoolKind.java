@@ -22,6 +22,8 @@ import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.page.KindPage;
+import io.moorage.workload.page.Page;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -114,6 +116,16 @@ record PoolKind(
     @Override
     public Optional<KindFormat> format() {
         return Optional.of(new PoolFormat(this));
+    }
+
+    @Override
+    public Optional<KindPage> kindPage(Turn turn) {
+        return Optional.of(PoolPage.list());
+    }
+
+    @Override
+    public Optional<Page> page(Turn turn, String id) {
+        return fleet.pool(id).map(pool -> new PoolPage(fleet, pool).build());
     }
 
     Optional<PoolReport> report(String id) {

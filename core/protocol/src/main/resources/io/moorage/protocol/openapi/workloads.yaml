@@ -9,9 +9,18 @@ paths:
         - {name: role, in: query, schema: {type: string}}
         - name: view
           in: query
-          description: '`fields` describes the kind in the format `moorage: 1`. `sources` lists the workloads that `source` owns. `actions` lists the actions that the kind declares. `tasks`, `deployments`, `rebalance`, `costs` and `output` serve the commands of the CLI.'
-          schema: {type: string, enum: [fields, sources, actions, tasks, deployments, rebalance, costs, output]}
+          description: '`fields` describes the kind in the format `moorage: 1`. `sources` lists the workloads that `source` owns. `actions` lists the actions that the kind declares. `tasks`, `deployments`, `rebalance`, `costs` and `output` serve the commands of the CLI. `page` describes its list in the console, and `table` returns rows of a table on it.'
+          schema: {type: string, enum: [fields, sources, actions, tasks, deployments, rebalance, costs, output, page, table]}
         - {name: command, in: query, description: 'The command whose JSON `view=output` returns, if the kind has its own.', schema: {type: string}}
+        - {name: table, in: query, description: 'For `view=table`, its title. The table takes `q`, `status`, `sort`, `offset` and `limit` as the lists do.', schema: {type: string}}
+        - {name: q, in: query, schema: {type: string}}
+        - {name: status, in: query, schema: {type: string}}
+        - {name: sort, in: query, schema: {type: string}}
+        - {name: offset, in: query, schema: {type: integer}}
+        - {name: limit, in: query, schema: {type: integer}}
+        - {name: from, in: query, description: The start of the period of `view=costs`., schema: {type: string}}
+        - {name: to, in: query, description: Its end., schema: {type: string}}
+        - {name: plan, in: query, description: Adds the planned moves to `view=rebalance`., schema: {type: boolean}}
         - {name: source, in: query, description: The directory for `view=sources`., schema: {type: string}}
       responses:
         '200':
@@ -23,6 +32,8 @@ paths:
                   - {$ref: '#/components/schemas/WorkloadList'}
                   - {$ref: '#/components/schemas/WorkloadFields'}
                   - {$ref: '#/components/schemas/WorkloadIds'}
+                  - {$ref: '#/components/schemas/KindPage'}
+                  - {$ref: '#/components/schemas/PageRows'}
                   - {$ref: '#/components/schemas/WorkloadActions'}
                   - {$ref: '#/components/schemas/WorkloadCommandView'}
     put:
@@ -93,10 +104,16 @@ paths:
       parameters:
         - name: view
           in: query
-          description: 'Returns its definition in the format `moorage: 1`, its actions with their latest runs, its versions, or two versions to compare.'
-          schema: {type: string, enum: [definition, actions, versions, diff, warnings, output]}
+          description: 'Returns its definition in the format `moorage: 1`, its actions with their latest runs, its versions, or two versions to compare. `page` returns its page in the console, and `table` rows of a table on it.'
+          schema: {type: string, enum: [definition, actions, versions, diff, warnings, output, page, table]}
         - {name: command, in: query, description: 'The command whose JSON `view=output` returns, if the kind has its own.', schema: {type: string}}
         - {name: include, in: query, description: 'Adds the `rollout`, or the `details` that are expensive to report. It can be repeated.', schema: {type: string, enum: [rollout, details]}}
+        - {name: table, in: query, description: 'For `view=table`, its title. The table takes `q`, `status`, `sort`, `offset` and `limit` as the lists do.', schema: {type: string}}
+        - {name: q, in: query, schema: {type: string}}
+        - {name: status, in: query, schema: {type: string}}
+        - {name: sort, in: query, schema: {type: string}}
+        - {name: offset, in: query, schema: {type: integer}}
+        - {name: limit, in: query, schema: {type: integer}}
         - {name: allTasks, in: query, description: Also lists the running tasks that a long report leaves out., schema: {type: boolean}}
         - {name: definitions, in: query, description: 'With `false`, `view=versions` omits the definitions.', schema: {type: boolean}}
         - {name: from, in: query, description: 'For `view=diff`, a version or the number of versions after it. The default is 1.', schema: {type: string}}
@@ -114,6 +131,7 @@ paths:
                   - {$ref: '#/components/schemas/WorkloadCommandView'}
                   - {$ref: '#/components/schemas/WorkloadVersions'}
                   - {$ref: '#/components/schemas/WorkloadDiff'}
+                  - {$ref: '#/components/schemas/PageRows'}
     patch:
       operationId: scaleWorkload
       summary: Scale a workload
@@ -354,6 +372,7 @@ components:
             afterRun: {type: array, items: {type: string}}
             afterRemoval: {type: array, items: {type: string}}
             dns: {type: object, additionalProperties: true, description: The workloads that compete for its DNS name.}
+            page: {$ref: '#/components/schemas/DeclaredPage'}
             moreTasks: {type: boolean, description: Present if `allTasks` would list further tasks.}
             lifetime: {type: string, enum: [finite, recurring]}
             endedAt: {type: string, format: date-time}
@@ -369,6 +388,10 @@ components:
       properties:
         tasks: {type: array, items: {type: object, additionalProperties: true}}
         deployments: {type: array, items: {type: object, additionalProperties: true}}
+        active: {type: boolean, description: Whether a rebalancing is in progress.}
+        moving: {type: array, items: {type: object, additionalProperties: true}}
+        failures: {type: array, items: {type: object, additionalProperties: true}}
+        plan: {type: object, additionalProperties: true}
         rows: {type: array, items: {$ref: '#/components/schemas/PoolCost'}}
         output: {type: object, additionalProperties: true}
         warnings: {type: array, items: {type: string}}
@@ -380,6 +403,153 @@ components:
         taskId: {type: string}
         agentId: {type: string}
         filePrefix: {type: string, description: What precedes `stdout` and `stderr` in the sandbox.}
+    KindPage:
+      description: Experimental. The class `KindPage` describes the fields.
+      type: object
+      required: [kind, formats]
+      properties:
+        kind: {type: string}
+        formats: {type: array, items: {type: string}, description: The values of `kind` in the definitions that it reads.}
+        title: {type: string}
+        description: {type: string}
+        purpose: {type: string, enum: [SERVING, SCHEDULED, FINITE, OTHER, INFRASTRUCTURE]}
+        address: {type: string}
+        noun: {type: string}
+        columns: {type: array, items: {type: object, required: [key, title], properties: {key: {type: string}, title: {type: string}}}}
+        sort: {type: string}
+        rowButton: {$ref: '#/components/schemas/PageButton'}
+        tables: {type: array, items: {$ref: '#/components/schemas/PageTable'}}
+        examples:
+          type: array
+          items: {type: object, required: [name, title, text], properties: {name: {type: string}, title: {type: string}, text: {type: string}}}
+        editAdvice: {type: string}
+        selectedBy: {type: string}
+        killConsequence: {type: string}
+        guide: {type: string}
+        rebalancing: {type: boolean}
+        machineCosts: {type: boolean}
+    DeclaredPage:
+      description: Experimental. Present with `view=page` if the kind declares a page; the report then lists no tasks. The class `Page` describes the fields.
+      type: object
+      required: [summary, buttons, placedActions, notices, reasons, cards, tabs]
+      properties:
+        summary: {$ref: '#/components/schemas/PageContent'}
+        parent: {type: object, required: [title, id], properties: {title: {type: string}, id: {type: string}}}
+        status: {type: string}
+        buttons: {$ref: '#/components/schemas/PageContent'}
+        placedActions: {type: array, items: {type: string}}
+        scaling: {type: string}
+        removal: {type: object, required: [verb, consequence], properties: {verb: {type: string}, consequence: {type: string}}}
+        purge: {type: string}
+        notices: {type: array, items: {type: string}}
+        reasons: {type: array, items: {type: string}}
+        advice: {$ref: '#/components/schemas/PageContent'}
+        waiting: {type: boolean}
+        failure: {type: object, required: [cause], properties: {cause: {type: string}, task: {$ref: '#/components/schemas/WorkloadLog'}}}
+        addresses: {type: object, required: [path, dnsName], properties: {path: {type: string}, dnsName: {type: string}}}
+        definitionFacts: {type: array, items: {type: object, required: [name, value], properties: {name: {type: string}, value: {type: string}}}}
+        cards: {type: array, items: {$ref: '#/components/schemas/PageSection'}}
+        tabs: {type: array, items: {$ref: '#/components/schemas/PageSection'}}
+    PageSection:
+      type: object
+      required: [title]
+      properties:
+        id: {type: string}
+        title: {type: string}
+        buttons: {$ref: '#/components/schemas/PageContent'}
+        definitionFacts: {type: boolean}
+        facts:
+          type: array
+          items: {type: object, required: [name, value], properties: {name: {type: string}, value: {$ref: '#/components/schemas/PageContent'}}}
+        lines: {type: array, items: {$ref: '#/components/schemas/PageContent'}}
+        nodes:
+          type: array
+          items:
+            type: object
+            required: [name, id, status, detail, parents]
+            properties:
+              name: {type: string}
+              id: {type: string}
+              status: {type: string}
+              detail: {type: string}
+              parents: {type: array, items: {type: object, required: [name, condition], properties: {name: {type: string}, condition: {type: string}}}}
+        spans:
+          type: array
+          items:
+            type: object
+            required: [lane, status, start, target]
+            properties:
+              lane: {type: string}
+              status: {type: string}
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+              target: {$ref: '#/components/schemas/PageContent'}
+        taskSpans:
+          type: object
+          required: [workload, text, since]
+          properties: {workload: {type: string}, text: {type: string}, since: {type: string, format: date-time}}
+        table: {$ref: '#/components/schemas/PageTable'}
+        output:
+          type: object
+          properties:
+            first: {$ref: '#/components/schemas/WorkloadLog'}
+            instances:
+              type: object
+              required: [tasks, total]
+              properties: {tasks: {type: array, items: {$ref: '#/components/schemas/WorkloadLog'}}, total: {type: integer}}
+    PageTable:
+      type: object
+      required: [title, empty, columns]
+      properties:
+        title: {type: string}
+        empty: {type: string}
+        sort: {type: string}
+        columns: {type: array, items: {type: object, required: [title], properties: {title: {type: string}, sort: {type: string}}}}
+    PageRows:
+      allOf:
+        - {$ref: '#/components/schemas/ListPage'}
+        - type: object
+          required: [items]
+          properties:
+            items:
+              type: array
+              items:
+                type: object
+                required: [key, cells]
+                properties: {key: {type: string}, cells: {type: array, items: {$ref: '#/components/schemas/PageContent'}}}
+    PageContent:
+      type: array
+      items:
+        type: object
+        required: [type, text]
+        properties:
+          type: {type: string, enum: [text, detail, status, time, date, duration, break, link, workload, agent, task, logs, kill, button, edit, copy, progress]}
+          text: {type: string}
+          url: {type: string}
+          kind: {type: string}
+          id: {type: string}
+          task: {$ref: '#/components/schemas/WorkloadLog'}
+          button: {$ref: '#/components/schemas/PageButton'}
+          done: {type: integer}
+          total: {type: integer}
+          segments: {type: array, items: {type: object, required: [status, count], properties: {status: {type: string}, count: {type: integer}}}}
+    PageButton:
+      type: object
+      required: [text, action]
+      properties:
+        text: {type: string}
+        action: {type: string}
+        label: {type: string}
+        id: {type: string}
+        arguments: {type: object, additionalProperties: {type: string}}
+        explanation: {type: string}
+        submit: {type: string}
+        inputs:
+          type: array
+          items:
+            type: object
+            required: [argument, label, type]
+            properties: {argument: {type: string}, label: {type: string}, type: {type: string, enum: [TEXT, DATE, PAIRS]}, default: {type: string}}
     WorkloadChild:
       type: object
       required: [kind, id, state, message, ready, desired]

@@ -35,6 +35,7 @@ public final class KindRoutes {
     public static final int COUNT_MAX = 100_000;
     private static final int PREFIX_SEGMENTS = 3;
     private static final List<String> VERB_VIEWS = List.of("actions", "versions", "diff");
+    private static final List<String> PAGE_VIEWS = List.of("page", "table");
 
     private final WorkloadKind kind;
     private final Turn turn;
@@ -139,6 +140,10 @@ public final class KindRoutes {
             kind.summary(turn, id).ifPresent(any -> find(id));
             return Answer.json(200, withWarnings(kind, turn, call, id, JsonText.object()));
         }
+        if (call.method().equals("GET")
+                && call.parameter("view").filter(PAGE_VIEWS::contains).isPresent()) {
+            return page(id);
+        }
         if (call.parameter("action").isPresent()
                 || call.parameter("view").filter(VERB_VIEWS::contains).isPresent()) {
             return verb(id);
@@ -200,6 +205,35 @@ public final class KindRoutes {
             case "diff" -> versionRoutes().diff(change);
             default -> actions.list(change);
         };
+    }
+
+    /** Serves a declared page with the summary, whose size does not grow, or else the whole report. */
+    private Response page(String id) {
+        var summary = isUnlisted(kind, id)
+                ? new Workload(id, formatRoutes().roleOf(id))
+                : kind.summary(turn, id).filter(this::visible).orElseGet(() -> find(id));
+        var page = kind.page(turn, summary.id());
+        if (call.parameter("view").equals(Optional.of("table"))) {
+            return page.map(own -> own.rows(call.request())).orElseGet(KindRoutes::noTables);
+        }
+        return Answer.json(
+                200,
+                page.map(own -> withOwner(id, summary.toJson(call.resource()))
+                                .<ObjectNode>without("definition")
+                                .<ObjectNode>set("page", own.toJson()))
+                        .orElseGet(() -> report(id, isUnlisted(kind, id) ? summary : find(id))));
+    }
+
+    private Response kindPage() {
+        var json = JsonText.object().put("kind", call.resource());
+        var formats = json.putArray("formats");
+        kind.format().ifPresent(format -> format.tables().forEach(table -> formats.add(table.kind())));
+        kind.kindPage(turn).ifPresent(page -> json.setAll(page.toJson()));
+        return Answer.json(200, json);
+    }
+
+    private static Response noTables() {
+        return Answer.message(404, "This kind declares no tables.");
     }
 
     private VersionRoutes versionRoutes() {
@@ -331,6 +365,9 @@ public final class KindRoutes {
             case "fields" -> formatRoutes().fields();
             case "sources" -> formatRoutes().sources();
             case "actions" -> new ActionRoutes(kind, List.of()).declaration(call.resource());
+            case "page" -> kindPage();
+            case "table" ->
+                kind.kindPage(turn).map(page -> page.rows(call.request())).orElseGet(KindRoutes::noTables);
             case "tasks" -> tasks();
             case "deployments" -> deployments();
             case "costs" -> kind.costs(turn, call).orElseGet(() -> Answer.json(200, JsonText.object()));
@@ -338,7 +375,7 @@ public final class KindRoutes {
             default ->
                 Answer.message(
                         400,
-                        "'view' must be 'ids', 'rows', 'fields', 'sources', 'actions', 'tasks', 'deployments', 'rebalance', 'costs' or 'output'.");
+                        "'view' must be 'ids', 'rows', 'fields', 'sources', 'actions', 'tasks', 'deployments', 'rebalance', 'costs', 'page', 'table' or 'output'.");
         };
     }
 

@@ -11,6 +11,8 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.page.KindPage;
+import io.moorage.workload.page.Page;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -149,6 +151,26 @@ public interface WorkloadKind {
     @Experimental(since = "0.6")
     default boolean storesNotifyField() {
         return false;
+    }
+
+    /**
+     * Returns the kind's list in the console. By default, it has the kind's name and the common columns.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    default Optional<KindPage> kindPage(Turn turn) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the console's page of an existing workload or unlisted definition. By default, the console shows its report.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    default Optional<Page> page(Turn turn, String id) {
+        return Optional.empty();
     }
 
     /** Reads and validates the ID of a definition. By default, it is a DNS label in the field {@code id}. */

@@ -98,7 +98,9 @@ record BatchActions(BatchEngine engine) {
         var run = stored.run(turn.entropy().hex(), arguments.json()).orReject();
         Routes.inKind(() ->
                 new JobRoutes(engine).create(turn, change.call(), run, Optional.of(change.id()), arguments.has("id")));
-        return Result.done("Started %s.".formatted(run.path("id").asText()));
+        var id = run.path("id").asText();
+        return Result.done("Started %s.".formatted(id))
+                .withOutput(JsonText.object().put("created", id));
     }
 
     private Optional<String> unlessJob(String id) {

@@ -87,7 +87,6 @@ record BatchFormat(BatchEngine engine) implements KindFormat {
         return engine.state()
                 .stored()
                 .all(Requester.UNRESTRICTED)
-                .filter(stored -> !isImported(stored.jobs()))
                 .map(StoredDefinition::id)
                 .filter(id -> engine.state().members(id).isEmpty())
                 .toList();

@@ -21,6 +21,8 @@ import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.page.KindPage;
+import io.moorage.workload.page.Page;
 import io.moorage.workload.spec.SharedFields;
 import java.util.Collection;
 import java.util.List;
@@ -168,6 +170,19 @@ public final class BatchKind implements WorkloadKind {
                 }
             }
         }
+    }
+
+    @Override
+    public Optional<KindPage> kindPage(Turn turn) {
+        return Optional.of(new StoredPage(engine, turn).addTo(BatchPage.list()));
+    }
+
+    @Override
+    public Optional<Page> page(Turn turn, String id) {
+        var jobs = engine.state().members(id);
+        return jobs.isEmpty()
+                ? engine.state().stored().get(turn.caller(), id).toOptional().map(new StoredPage(engine, turn)::build)
+                : Optional.of(new BatchPage(engine, turn, id, jobs).build());
     }
 
     @Override

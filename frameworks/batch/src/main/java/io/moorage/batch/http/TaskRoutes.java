@@ -14,23 +14,30 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Searches the tasks of a job or workflow, and kills single tasks. */
 record TaskRoutes(BatchEngine engine) {
+    static final List<String> STATUSES = List.of("failed", "running", "waiting", "succeeded", "skipped");
+
     private static final int PARAMETER_CHARS_MAX = 100;
     private static final Listing<Row> LISTING = new Listing<Row>(
                     "index", Comparator.comparing((Row row) -> row.job().id()).thenComparingInt(Row::ordinal))
             .search(row -> List.of(row.text()))
-            .status(Row::status, List.of("failed", "running", "waiting", "succeeded", "skipped"))
+            .status(Row::status, STATUSES)
             .sort("index", Row::index)
             .sort("tries", Row::tries);
 
     Response list(Call call, String id) {
         requireMethod(call, "GET");
-        var rows = JobRoutes.members(engine, id).stream()
+        return LISTING.respond(
+                call.request(), rows(JobRoutes.members(engine, id)).toList(), Row::toJson);
+    }
+
+    static Stream<Row> rows(List<Job> jobs) {
+        return jobs.stream()
                 .flatMap(job -> IntStream.range(0, job.tasks())
                         .mapToObj(ordinal -> new Row(job, ordinal, ResultRoutes.state(job, ordinal))));
-        return LISTING.respond(call.request(), rows.toList(), Row::toJson);
     }
 
     Response kill(Turn turn, Call call, String id, String taskId) {
@@ -50,7 +57,7 @@ record TaskRoutes(BatchEngine engine) {
         return Answer.message(202, "Killing task '%s'.".formatted(taskId));
     }
 
-    private record Row(Job job, int ordinal, String state) {
+    record Row(Job job, int ordinal, String state) {
         String status() {
             return state.equals("live") ? "running" : state;
         }
@@ -81,7 +88,7 @@ record TaskRoutes(BatchEngine engine) {
             return json;
         }
 
-        private void forEachParameter(BiConsumer<String, String> action) {
+        void forEachParameter(BiConsumer<String, String> action) {
             job.definition()
                     .work()
                     .parameters(ordinal)

@@ -56,7 +56,6 @@ public final class Api extends HttpApi {
             case "iso8601", "dependency" -> create(turn, call);
             case "dry-run" -> new DefinitionRoutes(engine).dryRun(turn, call);
             case "definition" -> new DefinitionRoutes(engine).handle(turn, call);
-            case "status" -> get(call, turn, new StatusRoute(engine)::handle);
             case "jobs" -> get(call, turn, jobs::list);
             case "job" -> jobs.handle(turn, call);
             case "run" -> new RunRoutes(engine).run(turn, call);

@@ -1,5 +1,6 @@
 package io.moorage.cron.http;
 
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
@@ -19,6 +20,8 @@ import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.page.KindPage;
+import io.moorage.workload.page.Page;
 import io.moorage.workload.spec.SharedFields;
 import java.time.Duration;
 import java.util.Collection;
@@ -122,6 +125,26 @@ public final class CronKind implements WorkloadKind {
             }
             return workload;
         });
+    }
+
+    @Override
+    public Optional<KindPage> kindPage(Turn turn) {
+        return Optional.of(CronPage.list());
+    }
+
+    @Override
+    public Optional<Page> page(Turn turn, String id) {
+        return job(id).map(job -> new CronPage(engine, turn, job).build());
+    }
+
+    /** A run cannot be replaced, so this needs {@link Change#force}, and only kills it. */
+    @Override
+    public void replace(Change change, TaskId task) {
+        if (!change.force()) {
+            throw new RejectedException(
+                    422, "Cannot replace a run of '%s'. Pass --force to kill the run.".formatted(change.id()));
+        }
+        requireDone(engine.commands().killTask(job(change.id()).orElseThrow().name(), task.value()));
     }
 
     @Override

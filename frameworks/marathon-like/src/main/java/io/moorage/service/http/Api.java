@@ -62,7 +62,6 @@ public final class Api extends HttpApi {
             case "groups" -> groups.handle(turn, call, rest);
             case "definition" -> definitions.handle(turn, call, rest);
             case "status" -> status.status(turn, call, rest);
-            case "instances" -> status.instances(turn, call, rest);
             case "history" -> history.history(turn, call, rest);
             case "rollback" -> history.rollBack(turn, call, rest);
             case "deployments" -> deployments.handle(turn, call, rest);

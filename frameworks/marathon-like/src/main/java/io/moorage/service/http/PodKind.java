@@ -14,6 +14,7 @@ import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.Rollout;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.WorkloadHistory;
+import io.moorage.workload.page.KindPage;
 import io.moorage.workload.spec.SharedFields;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,11 @@ public final class PodKind extends ServiceKind {
 
     public PodKind(ServiceEngine engine, WorkloadHistory history, Sources sources) {
         super(engine, history, sources);
+    }
+
+    @Override
+    public Optional<KindPage> kindPage(Turn turn) {
+        return Optional.of(ServicePage.pods());
     }
 
     @Override

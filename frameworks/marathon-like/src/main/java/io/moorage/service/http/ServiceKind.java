@@ -32,6 +32,8 @@ import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.WorkloadHistory;
 import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.page.KindPage;
+import io.moorage.workload.page.Page;
 import io.moorage.workload.spec.SharedFields;
 import java.time.Duration;
 import java.time.Instant;
@@ -234,6 +236,16 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     public Optional<ObjectNode> output(Turn turn, String command, String id) {
         var output = new ServiceOutput(engine, sources, turn);
         return id.isEmpty() ? output.ofAll(command) : app(id).flatMap(app -> output.of(app, command));
+    }
+
+    @Override
+    public Optional<KindPage> kindPage(Turn turn) {
+        return Optional.of(ServicePage.services());
+    }
+
+    @Override
+    public Optional<Page> page(Turn turn, String id) {
+        return app(id).map(app -> new ServicePage(engine, app, turn.now()).build(sources.scaling().apply(turn, app.id())));
     }
 
     @Override
