@@ -214,6 +214,8 @@ class BatchVerbsTest {
                 sweep   2/4
                 """);
         assertThat(ps.output()).contains("APP ", "\n\nBATCH ");
+        master.answer("GET " + KIND + "/sweep?view=output&command=describe", 200, "{\"output\":%s}".formatted(job("running", 2, 1, 1)))
+                .answer("GET " + KIND + "?view=output&command=ps", 200, "{\"output\":{\"jobs\":[%s]}}".formatted(job("running", 2, 1, 1)));
         var json = terminal.run("batch", "status", "sweep", "-o", "json").json();
         assertThat(json.path("live").asInt()).isEqualTo(2);
         assertThat(json.at("/definition/concurrency").asInt()).isEqualTo(2);

@@ -84,6 +84,8 @@ class JobVerbsTest {
         assertThat(list.output()).containsPattern("nightly +failure");
         assertThat(one.output())
                 .contains("Its next slot is soon.", "Next: 2026-11-23T01:30:00.000Z");
+        master.answer("GET " + KIND + "/nightly?view=output&command=describe", 200, """
+                {"output":{"name":"nightly","moorage.explain":{"nextSlots":["2026-11-23T01:30:00.000Z"]}}}""");
         var json = terminal.run("jobs", "nightly", "-o", "json").json();
         assertThat(json.path("name").asText()).isEqualTo("nightly");
         assertThat(json.at("/moorage.explain/nextSlots")).hasSize(1);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,17 @@ class OneModelTest {
                 .as("Add a field to the model, and let each reader set it.")
                 .isEmpty();
         assertThat(find(module, PASSED_ON, Pattern.compile(""))).isEmpty();
+    }
+
+    /** The readers are the importers, the converter, and two classes that look at a file before it is read. */
+    @Test
+    void shouldAskForTheSyntaxOnlyInTheReadersOfTheCli() throws IOException {
+        var question = Pattern.compile(
+                QUESTION + "|\\b(OlderKind|OlderRejections)\\b|notation\\(\\)\\s*(==|!=|instanceof|\\.equals)");
+
+        assertThat(find("core/cli", question, Pattern.compile("(importers|convert)/.*|SkippedFiles|DefinitionVariables")))
+                .as("Add a trait or link to Definition, and let each reader set it.")
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -73,7 +85,8 @@ class OneModelTest {
         try (var files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
                 var name = file.getFileName().toString().replace(".java", "");
-                if (!exemptClasses.matcher(name).matches()) {
+                var inPackage = file.resolveSibling("").getFileName() + "/" + name;
+                if (Stream.of(name, inPackage).noneMatch(exemptClasses.asMatchPredicate())) {
                     matches(Files.readString(file), forbidden).forEach(text -> found.add(name + ": " + text));
                 }
             }

@@ -104,4 +104,16 @@ class BatchKindTest {
                 .isEqualTo("Run it with: moor batch dispatch sweep DAY=VALUE [MODE=fast]");
         assertThat(host.get(KIND).path("workloads")).isEmpty();
     }
+
+    @Test
+    void shouldGiveTheCliTheJsonOfItsOwnRoutes() {
+        var host = new SchedulerHost(new BatchSchedulerFactory(), 1);
+        host.request("POST", KIND, DEFINITION);
+
+        assertThat(host.get(ONE + "?view=output&command=describe").path("output"))
+                .isEqualTo(host.get("/moorage/v1/batch/sweep"));
+        assertThat(host.get(KIND + "?view=output&command=ps").at("/output/jobs"))
+                .hasSize(1)
+                .isEqualTo(host.get("/moorage/v1/batch").path("jobs"));
+    }
 }

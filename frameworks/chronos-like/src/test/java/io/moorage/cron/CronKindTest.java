@@ -170,4 +170,17 @@ class CronKindTest {
         assertThat(columns.path("STATE").asText()).isEqualTo("idle");
         assertThat(columns.path("NEXT").asText()).startsWith("2999-01-01T00:00:01");
     }
+
+    @Test
+    void shouldGiveTheCliTheJsonOfItsOwnRoutes() {
+        var host = host();
+        host.request("POST", KIND, DEFINITION.replace("2026", "2999"));
+
+        assertThat(host.get(ONE + "?view=output&command=describe").path("output"))
+                .isEqualTo(host.get("/v1/scheduler/job/nightly?embed=moorage.explain"));
+        assertThat(host.get(KIND + "?view=output&command=ps").at("/output/cronJobs"))
+                .hasSize(1)
+                .isEqualTo(host.get("/v1/scheduler/jobs/summary?embed=moorage.explain")
+                        .path("jobs"));
+    }
 }

@@ -5,13 +5,11 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.importers.JobImporter;
 import io.moorage.cli.workload.importers.JointDeployment;
-import io.moorage.cli.workload.importers.OlderKind;
+import io.moorage.cli.workload.importers.OlderSubmissions;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.FiniteWork;
 import io.moorage.cli.workload.kind.KindClient;
-import io.moorage.cli.workload.kind.KindRun;
 import io.moorage.cli.workload.kind.NativeRun;
 import io.moorage.cli.workload.kind.ReportFollower;
 import io.moorage.cli.workload.kind.RunRequest;
@@ -94,15 +92,10 @@ final class RunSequence {
     }
 
     private static Submission submission(MasterClient master, RunRequest request) {
-        var definition = request.definition();
-        if (OlderKind.of(definition).isEmpty()) {
-            var client = KindClient.named(master, definition.kindName());
+        return OlderSubmissions.of(master, request).orElseGet(() -> {
+            var client = KindClient.named(master, request.definition().kindName());
             return new NativeRun(client, request, new FiniteWork(client, request));
-        }
-        if (definition.notation() == OlderKind.SERVICE) {
-            return JointDeployment.submission(master, request);
-        }
-        return JobImporter.submission(master, request).orElseGet(() -> new KindRun(master, request));
+        });
     }
 
     List<Submission> submissions() {

@@ -1,6 +1,7 @@
 package io.moorage.batch.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.batch.engine.BatchEngine;
@@ -13,6 +14,7 @@ import io.moorage.batch.slot.SlotScript;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
@@ -121,6 +123,26 @@ public final class BatchKind implements WorkloadKind {
                         .map(WorkflowJson::definition)
                         .orElseGet(() -> JobWriter.write(jobs.getFirst().definition())))
                 .hint("All results", "moor batch results " + id));
+    }
+
+    @Override
+    public Optional<ObjectNode> output(Turn turn, String command, String id) {
+        var state = engine.state();
+        if (command.equals("ps")) {
+            var json = JsonText.object();
+            state.jobs(turn.caller())
+                    .map(Job::submissionId)
+                    .distinct()
+                    .map(one -> JobRoutes.summary(turn, one, state.members(one)))
+                    .forEach(json.putArray("jobs")::add);
+            return Optional.of(json);
+        }
+        if (id.isEmpty() || !command.matches("describe|run")) {
+            return Optional.empty();
+        }
+        return state.members(id).isEmpty()
+                ? state.stored().get(turn.caller(), id).toOptional().map(StoredRoutes::whole)
+                : Optional.of(new JobRoutes(engine).whole(turn, id));
     }
 
     /** With {@code reuse}, the output of each index is in files of its own. */

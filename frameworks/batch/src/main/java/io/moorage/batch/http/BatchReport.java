@@ -44,8 +44,7 @@ final class BatchReport {
     }
 
     Workload addRow(Workload workload) {
-        return workload.status(status)
-                .column("BATCH", id)
+        return workload.column("BATCH", id)
                 .column("STATE", status.path("state").asText())
                 .column("DONE", "%d/%d".formatted(done(status), count("tasks")))
                 .column("FAILED", String.valueOf(count("failed")))

@@ -123,7 +123,7 @@ record JobRoutes(BatchEngine engine) {
 
     Response handleOne(Turn turn, Call call, String id) {
         return switch (call.method()) {
-            case "GET" -> whole(turn, id);
+            case "GET" -> Answer.json(200, whole(turn, id));
             case "PUT" -> correct(turn, call, id);
             case "DELETE" -> {
                 engine.commands().remove(turn, id).ifPresent(refusal -> {
@@ -135,16 +135,13 @@ record JobRoutes(BatchEngine engine) {
         };
     }
 
-    private Response whole(Turn turn, String id) {
+    ObjectNode whole(Turn turn, String id) {
         var jobs = members(engine, id);
         var json = withDefinition(turn, id, jobs);
         jobs.forEach(job -> JobJson.addExplanation(
                 json, isWorkflow(id, jobs) ? job.step().name() + ": " : "", job, engine, turn.now()));
-        return Answer.json(
-                200,
-                json.put(
-                        "frameworkId",
-                        engine.frameworkId().map(FrameworkId::value).orElse(null)));
+        return json.put(
+                "frameworkId", engine.frameworkId().map(FrameworkId::value).orElse(null));
     }
 
     private static ObjectNode withDefinition(Turn turn, String id, List<Job> jobs) {

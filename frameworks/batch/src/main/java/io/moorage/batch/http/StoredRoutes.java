@@ -69,7 +69,7 @@ record StoredRoutes(BatchEngine engine) {
                         request.hasNonNull("id"));
     }
 
-    private static ObjectNode whole(StoredDefinition stored) {
+    static ObjectNode whole(StoredDefinition stored) {
         return summary(stored).set("definition", stored.toJson());
     }
 

@@ -1,6 +1,7 @@
 package io.moorage.cron.http;
 
 import io.moorage.api.TaskId;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.TaskState;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
@@ -11,6 +12,7 @@ import io.moorage.cron.model.JobName;
 import io.moorage.framework.http.Routes;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
@@ -145,6 +147,19 @@ public final class CronKind implements WorkloadKind {
                     422, "Cannot replace a run of '%s'. Pass --force to kill the run.".formatted(change.id()));
         }
         requireDone(engine.commands().killTask(job(change.id()).orElseThrow().name(), task.value()));
+    }
+
+    @Override
+    public Optional<ObjectNode> output(Turn turn, String command, String id) {
+        if (command.equals("ps")) {
+            var json = JsonText.object();
+            engine.state()
+                    .jobs(turn.caller())
+                    .map(job -> SummaryJson.explained(job, engine.state()))
+                    .forEach(json.putArray("cronJobs")::add);
+            return Optional.of(json);
+        }
+        return job(id).filter(any -> command.matches("describe|run")).map(job -> JobJson.explained(job, engine, turn));
     }
 
     @Override

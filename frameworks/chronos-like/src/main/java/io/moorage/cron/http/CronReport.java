@@ -16,8 +16,7 @@ record CronReport(CronEngine engine, Job job) {
         var status = SummaryJson.explained(job, engine.state());
         var state = status.path("state").asText();
         var parents = job.parents().stream().map(JobName::value).collect(Collectors.joining(", "));
-        return workload.status(status)
-                .column("JOB", job.name().value())
+        return workload.column("JOB", job.name().value())
                 .column("LAST", status.path("status").asText())
                 .column(
                         "STATE",

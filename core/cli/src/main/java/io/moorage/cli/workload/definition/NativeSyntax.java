@@ -31,11 +31,14 @@ public final class NativeSyntax implements Notation {
         if (json.path("id").asText("").isBlank()) {
             throw new InvalidTextException(source.line(json, "id"), "the definition needs an 'id'");
         }
-        return of(json, file, source);
+        if (json.path("passEnv").isTextual()) {
+            json.set("passEnv", json.arrayNode().add(json.get("passEnv")));
+        }
+        return typed(json, file, source);
     }
 
     /** Returns the definition for fields that have their types. */
-    public static Definition of(ObjectNode json, String file, SourceMap source) {
+    public static Definition typed(ObjectNode json, String file, SourceMap source) {
         var traits = EnumSet.of(Trait.PASSES_VARIABLES, Trait.UPLOADS_FILES, Trait.LOCKS_PYTHON, Trait.PINS_MODELS);
         var kind = json.path("kind").asText();
         if (BundledFields.hasPathId(kind)) {

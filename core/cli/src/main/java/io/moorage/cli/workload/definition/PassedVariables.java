@@ -2,7 +2,6 @@ package io.moorage.cli.workload.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.workload.format.FieldTable;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -17,9 +16,6 @@ public final class PassedVariables {
 
     /** Moves the variables into {@code env}, whose own entries win. Malformed fields are left for the master to reject. */
     public static void expand(ObjectNode definition, Map<String, String> environment, Consumer<String> warn) {
-        if (FieldTable.selects(definition) && definition.path("passEnv").isTextual()) {
-            definition.set("passEnv", definition.arrayNode().add(definition.get("passEnv")));
-        }
         if (!definition.path("passEnv").isArray()
                 || (definition.has("env") && !definition.get("env").isObject())) {
             return;

@@ -17,7 +17,6 @@ import io.moorage.cli.workload.kind.FiniteWork;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
-import io.moorage.cli.workload.kind.WorkloadReport;
 import java.util.Optional;
 
 /** Submits a batch job or workflow in the older syntax. */
@@ -134,7 +133,7 @@ public final class BatchRun implements Submission {
         var kind = KindClient.at(master, definition.kindName());
         var options = request.options();
         return FiniteWork.follow(verb, kind, id(), neverFits(master, job), options.detach(), options.timeout())
-                .map(WorkloadReport::json)
+                .map(report -> report.output(verb, "run"))
                 .orElse(job);
     }
 

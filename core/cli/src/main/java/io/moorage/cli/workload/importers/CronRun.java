@@ -60,12 +60,13 @@ record CronRun(Verb verb, MasterClient master, Definition definition, Map<String
 
     @Override
     public JsonNode await() {
-        var job = KindClient.named(master, definition.kindName()).get(definition.id()).json();
+        var report = KindClient.at(master, definition.kindName()).get(definition.id());
+        var job = report.json();
         verb.say("Saved job '%s'. %s".formatted(definition.id(), job.path("message").asText()));
         if (job.at("/status/nextSlots").isEmpty()) {
             warnIfScheduled(job.path("definition"));
         }
-        return job;
+        return report.output(verb, "run");
     }
 
     private void warnIfScheduled(JsonNode job) {

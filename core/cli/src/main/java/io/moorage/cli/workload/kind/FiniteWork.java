@@ -74,9 +74,11 @@ public final class FiniteWork implements NativeRun.Outcome {
 
     @Override
     public JsonNode await(NativeRun.Submitted submitted) throws InterruptedException {
-        if (earlier.isPresent()) {
-            return reportEarlier(earlier.get());
-        }
+        var report = earlier.isPresent() ? reportEarlier(earlier.get()) : follow(submitted);
+        return new WorkloadReport(kind, report).output(request.verb(), "run");
+    }
+
+    private JsonNode follow(NativeRun.Submitted submitted) throws InterruptedException {
         var id = submitted.id();
         submitted.neverFits().ifPresent(why -> {
             if (kind.get(id).isFinite()) {

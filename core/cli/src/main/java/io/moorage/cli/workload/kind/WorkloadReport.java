@@ -184,7 +184,8 @@ public final class WorkloadReport implements Workload {
         DnsNames.warningsIn(detailed.json).forEach(verb::warn);
         if (verb.json()) {
             var output = (ObjectNode) detailed.json;
-            client.output("describe", id()).ifPresent(own -> output.setAll(qualified ? own.remove(List.of("state")) : own));
+            client.output("describe", id())
+                    .ifPresent(own -> own.forEachEntry(qualified ? output::putIfAbsent : output::set));
             if (replacesTasks()) {
                 stderr.forEach(output.putArray("lastErrorLines")::add);
             }

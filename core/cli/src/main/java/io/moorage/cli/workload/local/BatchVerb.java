@@ -17,7 +17,6 @@ import io.moorage.cli.workload.kind.FiniteWork;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Listing;
 import io.moorage.cli.workload.kind.Revocability;
-import io.moorage.cli.workload.kind.WorkloadReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,7 +124,7 @@ public final class BatchVerb extends AskingVerb {
         id = id.map(commands::withoutPrefix);
         switch (action) {
             case list ->
-                commands.list("No batch jobs. Submit one with 'moor run FILE'.");
+                commands.list("jobs", "No batch jobs. Submit one with 'moor run FILE'.");
             case status -> status(commands);
             case results -> results(jobs);
             case retry -> retry(commands.kind());
@@ -150,17 +149,13 @@ public final class BatchVerb extends AskingVerb {
                         "Cannot read batch job '%s'.".formatted(id()),
                         "Job '%s' does not exist.".formatted(id()),
                         "Check the jobs with 'moor batch list' and the frameworks with 'moor plugin list'."));
-        var status = statusOf(job);
+        var status = job.json().path("status");
         var heading = "%s: %s\n  %s"
                 .formatted(
                         job.id(),
                         status.path("state").asText(),
                         job.json().path("message").asText());
-        commands.printStatus(job, heading, Json.texts(status.path("why")), status);
-    }
-
-    private static JsonNode statusOf(WorkloadReport job) {
-        return job.json().withObjectProperty("status").set("definition", job.json().path("definition"));
+        commands.printStatus(job, heading, Json.texts(status.path("why")));
     }
 
     private void dispatch(KindClient kind) throws InterruptedException {
@@ -173,7 +168,7 @@ public final class BatchVerb extends AskingVerb {
                         Words.count(job.path("tasks").asInt(), "task")));
         var neverFits = BatchRun.neverFits(master(), job);
         answer(FiniteWork.follow(this, kind, jobId, neverFits, detach, Duration.ofSeconds(timeoutSeconds))
-                .map(BatchVerb::statusOf)
+                .map(report -> report.output(this, "run"))
                 .orElse(job));
     }
 

@@ -76,7 +76,8 @@ public final class JobsVerb extends AskingVerb {
         var commands = new KindCommands(this, kind);
         name = commands.withoutPrefix(name);
         if (name.isEmpty()) {
-            commands.list("No cron jobs. Create one with 'moor run FILE', using a file that has a \"schedule\".");
+            commands.list(
+                    "cronJobs", "No cron jobs. Create one with 'moor run FILE', using a file that has a \"schedule\".");
         } else if (wish.now) {
             var input = Json.object();
             if (!arguments.isEmpty()) {
@@ -114,8 +115,7 @@ public final class JobsVerb extends AskingVerb {
         commands.printStatus(
                 job,
                 job.id() + Revocability.of(status).map(": "::concat).orElse(""),
-                Json.texts(status.path("sentences")),
-                job.json().withObjectProperty("definition").set("moorage.explain", status));
+                Json.texts(status.path("sentences")));
     }
 
     /** Unlike the actions, the flags accept a job that is in the wanted state already. */

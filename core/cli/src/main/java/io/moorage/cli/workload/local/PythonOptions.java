@@ -54,7 +54,7 @@ final class PythonOptions {
             python.setAll(earlier.<ObjectNode>deepCopy().retain("source", "lock"));
         }
         // A file name without a directory makes paths relative to the current one.
-        var definition = NativeSyntax.of(job, "moor batch run", new SourceMap());
+        var definition = NativeSyntax.typed(job, "moor batch run", new SourceMap());
         new Preparations(verb, master, new PreparationJobs(verb, master), false, false).resolve(List.of(definition));
     }
 }

@@ -34,7 +34,7 @@ public final class Builds implements Preparation {
             throws InterruptedException {
         var path = directory.toAbsolutePath().normalize();
         var task = Json.object().put("id", String.valueOf(path.getFileName())).put(FIELD, path.toString());
-        var definition = NativeSyntax.of(task, path.toString(), new SourceMap());
+        var definition = NativeSyntax.typed(task, path.toString(), new SourceMap());
         new Builds().prepare(task, new Destination(verb, master, jobs, definition, role, false));
         return task.get(IMAGE).asText();
     }
