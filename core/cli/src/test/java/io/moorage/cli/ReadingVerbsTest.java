@@ -87,6 +87,14 @@ class ReadingVerbsTest {
     }
 
     @Test
+    void shouldLeaveSchedulesAndPlannedTimesInColumnsExact() {
+        master.answerNow(FakeMaster.SERVICES, 200, """
+                {"workloads":[{"columns":{"NEXT":"2999-01-01T00:00:00Z","SCHEDULE":"R/2020-01-01T00:00:00Z/P1D"}}]}""");
+
+        assertThat(terminal.run("ps").output()).contains("2999-01-01T00:00:00Z   R/2020-01-01T00:00:00Z/P1D");
+    }
+
+    @Test
     void shouldListTasksByNameAndHost() {
         // when
         var result = terminal.run("ps", "--tasks");

@@ -55,6 +55,22 @@ final class ScalingTest {
     }
 
     @Test
+    void shouldReportMachinesAndCostsThroughTheRoutesOfEveryKind() {
+        var kind = "/moorage/v1/workloads/pool";
+        pools.waiting = 1;
+        pools.start("'max': 1");
+        pools.run(120);
+
+        assertThat(pools.host.get(kind + "/p?include=details").at("/tables/0/rows/0/0"))
+                .isEqualTo(pools.machines().at("/0/id"));
+        assertThat(pools.host.get(kind + "/p?view=output&command=describe").at("/output/machines"))
+                .hasSize(1)
+                .isEqualTo(pools.machines());
+        assertThat(pools.host.get(kind + "?view=costs").at("/rows/0/workload").asText())
+                .isEqualTo("p");
+    }
+
+    @Test
     void shouldNotRentAgainWhileANewAgentIsAdmittedButNotConnected() {
         pools.waiting = 1;
         pools.start("'max': 5");

@@ -326,7 +326,7 @@ public final class Workload {
 
     /**
      * Adds a cell to the workload's row. The kind then has a table of its own in {@code moor ps}, with these columns only.
-     * In columns, details and tables, the CLI shows a time in ISO 8601 as "5 min ago".
+     * The CLI shows a cell that is a past time in ISO 8601 as "5 min ago", and does the same for the times in a {@link #detail}.
      *
      * @since 0.6
      */

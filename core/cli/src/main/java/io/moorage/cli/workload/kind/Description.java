@@ -105,7 +105,7 @@ record Description(Verb verb, WorkloadReport report) {
         var table = new Table(titles.toArray(String[]::new));
         for (var row : declared.path("rows")) {
             var cells = Json.texts(row).stream()
-                    .map(cell -> Listing.withRelativeTimes(cell, verb.now()))
+                    .map(cell -> Listing.cell(cell, verb.now()))
                     .toArray(String[]::new);
             agentName.filter(any -> !cells[agentColumn].isEmpty())
                     .ifPresent(name -> cells[agentColumn] = name.apply(cells[agentColumn]));

@@ -47,6 +47,14 @@ public record Listing(String field, List<JsonNode> rows, Table table) {
         }
     }
 
+    /** Shows a cell that is a past time as "5 min ago". A planned time stays exact. */
+    static String cell(String text, Instant now) {
+        return Words.instant(text)
+                .filter(at -> at.isBefore(now.plusSeconds(1)))
+                .map(at -> Words.relative(at, now))
+                .orElse(text);
+    }
+
     /** Shows each time in a text that a kind has reported as "5 min ago". */
     static String withRelativeTimes(String text, Instant now) {
         return TIME.matcher(text).replaceAll(time -> Words.relative(time.group(), now));

@@ -91,8 +91,7 @@ public final class WorkloadReport implements Workload {
                 .toList();
         var table = new Table(titles.toArray(String[]::new));
         workloads.forEach(one -> table.row(titles.stream()
-                .map(title -> Listing.withRelativeTimes(
-                        one.json.path("columns").path(title).asText(), now))
+                .map(title -> Listing.cell(one.json.path("columns").path(title).asText(), now))
                 .toArray(String[]::new)));
         return table;
     }
