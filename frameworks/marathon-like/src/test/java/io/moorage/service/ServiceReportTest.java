@@ -68,6 +68,21 @@ class ServiceReportTest {
                 .isEqualTo("1 of 1 canaries available");
     }
 
+    @Test
+    void shouldServeRebalancingForServicesButNotForPods() {
+        send("POST", "/v2/apps", "{'id': '/web', 'cmd': 'serve'}");
+
+        send("POST", KIND + "?view=rebalance&id=web", "{}");
+        send("DELETE", KIND + "?view=rebalance", "");
+
+        assertThat(host.get(KIND + "?view=rebalance")).isEqualTo(host.get("/v2/rebalance"));
+        assertThat(host.request("GET", KIND + "?view=rebalance&id=other", "").status())
+                .isEqualTo(404);
+        assertThat(host.request("GET", "/moorage/v1/workloads/pod?view=rebalance", "")
+                        .status())
+                .isEqualTo(501);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             http://  | 'healthChecks':[{'protocol':'MESOS_HTTP','portIndex':0}]

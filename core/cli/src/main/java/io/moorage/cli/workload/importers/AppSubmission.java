@@ -14,4 +14,9 @@ interface AppSubmission extends Submission {
 
     /** Takes the place of {@link #submit} after a joint deployment has started. Returns the app's step in it. */
     int submittedJointly(Cluster cluster);
+
+    /** Returns the JSON output once every app of a joint deployment has been awaited. */
+    default JsonNode result(JsonNode awaited) throws InterruptedException {
+        return awaited;
+    }
 }

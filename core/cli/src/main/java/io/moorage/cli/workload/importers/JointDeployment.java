@@ -102,7 +102,7 @@ public final class JointDeployment {
                 results.put(run, run.await());
             }
         }
-        return Objects.requireNonNull(results.get(wanted));
+        return wanted.result(Objects.requireNonNull(results.get(wanted)));
     }
 
     private record Member(JointDeployment joint, AppSubmission service) implements Submission {

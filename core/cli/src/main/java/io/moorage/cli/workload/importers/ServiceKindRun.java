@@ -70,4 +70,10 @@ final class ServiceKindRun implements AppSubmission {
     public JsonNode await() throws InterruptedException {
         return kindRun.await();
     }
+
+    /** A report says that the service is ready only once its whole deployment has ended. */
+    @Override
+    public JsonNode result(JsonNode awaited) throws InterruptedException {
+        return request.verb().json() ? kindRun.awaitDeployment() : awaited;
+    }
 }

@@ -109,6 +109,11 @@ public final class KindRun implements Submission {
         return RolloutFollower.followRun(request, kind, id, earlier, goal).stableJson();
     }
 
+    /** Returns the report once the deployment that the workload shares with others has ended, unless detached. */
+    public JsonNode awaitDeployment() throws InterruptedException {
+        return RolloutFollower.followChange(verb, kind.get(id), request.options()).stableJson();
+    }
+
     /** Follows a submitted workload by its report, unless detached. */
     public static JsonNode await(RunRequest request, KindClient kind, String id)
             throws InterruptedException {
