@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The bundled schedulers, each on its own simulated master. Tasks never exit, except init containers. */
@@ -193,6 +194,22 @@ final class BundledSchedulers {
     }
 
     private SchedulerHost host(String kind) {
+        if (kind.equals("cron") && !hosts.containsKey(kind)) {
+            var batch = hostAlone("batch");
+            hostAlone(kind).io().serveKinds(request -> {
+                var query = request.query().entrySet().stream()
+                        .map(entry -> entry.getKey() + "=" + entry.getValue().getFirst())
+                        .collect(Collectors.joining("&"));
+                return Optional.of(batch.requestExactly(
+                        request.method(),
+                        request.path() + "?" + query,
+                        request.body().toUtf8()));
+            });
+        }
+        return hostAlone(kind);
+    }
+
+    private SchedulerHost hostAlone(String kind) {
         return hosts.computeIfAbsent(kind, name -> {
             var host = new SchedulerHost(
                     switch (name) {

@@ -30,6 +30,7 @@ class ConfinedWorkloadsTest {
     private static final Requester WITH_TLS = withTls(UserAcl.ANY);
 
     private SchedulerHost host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
+    private SchedulerHost runner = host;
     private String route = "service";
 
     @ParameterizedTest
@@ -51,10 +52,10 @@ class ConfinedWorkloadsTest {
         host.restart();
 
         assertThat(tasks()).isEqualTo(expected);
-        var running = host.live().stream().map(SimTask::info).toList();
+        var running = runner.live().stream().map(SimTask::info).toList();
         accept(WITH_TLS, fields);
         host.settle(5);
-        assertThat(host.live().stream().filter(task -> !task.killWanted()).map(SimTask::info))
+        assertThat(runner.live().stream().filter(task -> !task.killWanted()).map(SimTask::info))
                 .containsExactlyElementsOf(running);
     }
 
@@ -73,7 +74,7 @@ class ConfinedWorkloadsTest {
             accept(confined ? WITHOUT_TLS : WITH_TLS, fields.formatted("new"));
 
             assertThat(tasks()).isEqualTo(confined ? "ROLE closed" : "none open");
-            assertThat(host.live().getFirst().info().command().value()).isEqualTo("new");
+            assertThat(runner.live().getFirst().info().command().value()).isEqualTo("new");
         }
     }
 
@@ -146,16 +147,17 @@ class ConfinedWorkloadsTest {
                     default -> new ServiceSchedulerFactory();
                 },
                 1);
+        runner = kind.equals("cron") ? BatchRunner.of(host, LaunchPolicy.NONE) : host;
     }
 
     /** Starts the tasks, and describes them. */
     private String tasks() {
-        host.addAgent("a", 8);
+        runner.addAgent("a", 8);
         host.advance(Duration.ofSeconds(route.equals("cron") ? 61 : 1));
-        host.settle(5);
+        runner.settle(5);
         return String.join(
                 ", ",
-                host.live().stream().map(task -> describe(task.info())).sorted().toList());
+                runner.live().stream().map(task -> describe(task.info())).sorted().toList());
     }
 
     private static String describe(TaskInfo task) {

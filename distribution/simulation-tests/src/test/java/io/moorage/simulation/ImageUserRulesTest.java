@@ -47,9 +47,11 @@ class ImageUserRulesTest {
                     kind.equals("batch") ? new BatchSchedulerFactory() : new CronSchedulerFactory(), 1);
             header = "'kind':'job'," + (kind.equals("cron") ? "'schedule':'* * * * *'," : "");
         }
+        var runner = kind.equals("cron") ? BatchRunner.of(host, TEAM.policy()) : host;
         accept(TEAM, "'image':'i'");
         host.restart();
         host.advance(Duration.ofSeconds(61));
+        host = runner;
 
         assertThat(users()).containsExactly("image:");
         assertThat(host.live().getFirst().info().command().user()).contains(TEAM_USER);

@@ -7,12 +7,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.StartReport;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.TaskToken;
+import io.moorage.api.Value;
+import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -57,25 +61,15 @@ class ScheduledWorkTest {
     void connect() {
         batch.addAgent("b1", 10);
         cron.io().serveKinds(request -> {
-            var query = request.query().entrySet().stream()
-                    .map(entry -> entry.getKey() + "=" + entry.getValue().getFirst())
-                    .collect(Collectors.joining("&"));
             if (request.query().containsKey("revision")) {
                 submissions.add(request);
             }
-            batch.actAs(request.caller());
-            var response = batch.requestExactly(
-                    request.method(),
-                    request.path() + "?" + query,
-                    request.body().toUtf8());
-            batch.actAs(Requester.UNRESTRICTED);
-            return Optional.of(response).filter(any -> !losesResponses);
+            return Optional.of(BatchRunner.send(batch, request, LaunchPolicy.NONE)).filter(any -> !losesResponses);
         });
     }
 
     @Test
     void shouldRunAWorkflowInItsTimeZoneAndThenItsDependent() {
-        cron.addAgent("c1", 1);
         apply(
                 "'kind':'workflow','steps':{'a':{'command':'x'},'b':{'command':'y','after':'a'}},'schedule':{'at':'5 1 * * *','timeZone':'Europe/Berlin'}");
         apply("'id':'report','kind':'job','command':'z','schedule':{'after':'j'}");
@@ -85,8 +79,7 @@ class ScheduledWorkTest {
                 .singleElement()
                 .satisfies(task -> assertThat(minute(task)).isEqualTo(5));
         finish(TaskState.TASK_FINISHED);
-        assertThat(after(5)).hasSize(1);
-        assertThat(cron.live()).isEmpty();
+        assertThat(after(5)).singleElement().matches(task -> task.info().name().startsWith("j-"));
         finish(TaskState.TASK_FINISHED);
         after(5);
 
@@ -95,7 +88,7 @@ class ScheduledWorkTest {
                         .path("state")
                         .asText())
                 .isEqualTo("succeeded");
-        assertThat(cron.live("report")).hasSize(1);
+        assertThat(after(1)).singleElement().matches(task -> task.info().name().startsWith("report-"));
     }
 
     @Test
@@ -364,40 +357,144 @@ class ScheduledWorkTest {
         assertThat(after(5)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'command':'echo'                 | echo a b
+            'command':'echo','ports':1       | echo a b
+            'command':['echo','x']           | echo,x,a,b
+            'image':'i'                      | a,b
+            """)
+    void shouldRunEverySingleTaskAsABatchJobWithItsArgumentsAndVariables(String fields, String expected) {
+        batch.addAgent("b2", Resources.of(1, 1024, 1024).with(Resources.PORTS, Value.Ranges.of(31_000, 31_009)), Map.of());
+        cron.addAgent("c1", 1);
+        cron.actAs(TEAM);
+        apply("'id':'_a.b','kind':'job','schedule':'0 12 * * *'," + fields);
+
+        var started = cron.request("POST", SCHEDULER + "run/_a.b", "{'arguments':'a b','parameters':{'DAY':'mon'}}");
+
+        assertThat(started.status()).as(started.body().toUtf8()).isBetween(200, 204);
+        var command = after(2).getFirst().info().command();
+        assertThat(command.shell() ? command.value() : String.join(",", command.arguments()))
+                .isEqualTo(expected);
+        assertThat(command.environment())
+                .containsAllEntriesOf(Map.of("DAY", "mon", "MOORAGE_JOB", "_a.b", "CHRONOS_JOB_NAME", "_a.b"))
+                .containsKey("MOORAGE_RUN_TIME");
+        assertThat(command.user()).isEqualTo(TEAM.defaultUser(new Role("team")));
+        assertThat(cron.tasks()).isEmpty();
+    }
+
     @Test
     void shouldChargeASingleTaskNoAttemptForADrainAndRetryItsTimeout() {
-        var agent = cron.addAgent("c1", 1);
         apply("'kind':'job','command':'x','timeout':'10s','retries':1,'schedule':'R1//PT1H'");
-        after(1);
+        var agent = after(1).getFirst().info().agentId();
+        var other = batch.addAgent("b2", 1);
 
-        var other = cron.addAgent("c2", 1);
-        cron.drainAgent(agent);
+        batch.drainAgent(agent);
         after(2);
         tasksHang = true;
         after(10);
-        assertThat(cron.tasksOn(other))
+
+        assertThat(batch.tasksOn(other))
                 .singleElement()
                 .matches(SimTask::killWanted)
                 .satisfies(
                         task -> assertThat(task.info().command().environment()).containsEntry("MOORAGE_TRY", "1"));
-        cron.update(cron.live().getFirst().info().taskId(), TaskState.TASK_KILLED);
-        after(1);
-
-        assertThat(cron.live().getFirst().info().command().environment()).containsEntry("MOORAGE_TRY", "2");
-        assertThat(submissions).isEmpty();
+        finish(TaskState.TASK_KILLED);
+        assertThat(after(1).getFirst().info().command().environment()).containsEntry("MOORAGE_TRY", "2");
+        assertThat(submissions).hasSize(1);
     }
 
     @ParameterizedTest
-    @CsvSource({"10m,LOST", "never,"})
+    @CsvSource({"10m,FAILED", "never,"})
     void shouldGiveUpASingleTaskAfterTheStatedTime(String lostAfter, @Nullable String outcome) {
-        var agent = cron.addAgent("c1", 1);
         apply("'kind':'job','command':'x','lostAfter':'%s','schedule':'R1//PT1H'".formatted(lostAfter));
-        after(1);
 
-        cron.agentDown(agent);
-        cron.advance(Duration.ofMinutes(11));
+        batch.agentDown(after(2).getFirst().info().agentId());
+        after(660);
 
         assertThat(history("outcome")).isEqualTo(Stream.ofNullable(outcome).toList());
+    }
+
+    @Test
+    void shouldNotifyOfARunThatCannotBePlacedAndNameTheTaskOfOneThatFailed() {
+        cron.grantNotifications("https://hooks.example");
+        apply("'kind':'job','command':'x','cpus':20,'notify':'https://hooks.example/a','schedule':'R1//PT1H'");
+
+        var waiting = notifications(1_000);
+        assertThat(cron.get(KIND + "?view=rows&id=j").at("/workloads/0/status").asText())
+                .isEqualTo("unschedulable");
+        assertThat(waiting).contains("waiting", "cpus");
+
+        batch.addAgent("large", 20);
+        var task = after(10).getFirst().info().taskId();
+        finish(TaskState.TASK_FAILED);
+        assertThat(notifications(70)).contains("moor logs " + task.value());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldGiveAWaitingRunTheCorrectedWork(boolean failover) {
+        apply("'kind':'job','command':'x','cpus':100,'schedule':'R1//PT1H'");
+        assertThat(after(10)).isEmpty();
+
+        apply("'kind':'job','command':'y','cpus':1,'schedule':'R1//PT1H'");
+        if (failover) {
+            cron.restart();
+        }
+
+        assertThat(after(5).getFirst().info().command().value()).isEqualTo("y");
+        assertThat(batch.tasks()).hasSize(1);
+    }
+
+    @Test
+    void shouldRunWhereTheNamedVolumeIsAndReportItsLoss() {
+        cron.addAgent("b2", 4);
+        var other = batch.addAgent("b2", 4);
+        for (var host : List.of(cron, batch)) {
+            host.volumes().create(Role.DEFAULT, "orders", 1, other);
+        }
+        cron.grantNotifications("https://hooks.example");
+        for (var name : List.of("missing", "orders")) {
+            apply("'id':'%1$s','kind':'job','command':'x','notify':'https://hooks.example/a','schedule':'R/2026-01-01T00:00:01Z/P1D','volumes':{'data':{'name':'%1$s'}}"
+                    .formatted(name));
+        }
+        cron.restart();
+
+        assertThat(after(5)).hasSize(1).isEqualTo(batch.tasksOn(other));
+        assertThat(cron.get("/moorage/v1/explain/work/cron/missing").toString())
+                .contains("Volume 'missing' does not exist");
+
+        cron.volumes().report("orders", "RECOVERED", "One hour old.");
+        after(4);
+        assertThat(cron.io().receiveNotifications(200)).singleElement().asString().contains("One hour old.");
+    }
+
+    @Test
+    void shouldRetryAnAttemptFromBeforeAConversionInBatchAfterItsBackoff() {
+        cron.addAgent("c1", 1);
+        cron.request("POST", SCHEDULER + "iso8601", "{'name':'j','command':'x','schedule':'R1//P1D','retries':2}");
+        after(1);
+        var converted = cron.get(KIND + "/j?view=definition").path("definition");
+        assertThat(cron.requestExactly("PUT", KIND, converted.toString()).status())
+                .isEqualTo(200);
+
+        cron.update(cron.live().getFirst().info().taskId(), TaskState.TASK_FAILED);
+        cron.restart();
+
+        assertThat(after(50)).isEmpty();
+        assertThat(after(20)).hasSize(1);
+        assertThat(submissions.getFirst().body().toUtf8()).contains("\"count\":1");
+    }
+
+    @Test
+    void shouldSubmitARunAsAdmittedAndWithItsSubmitter() {
+        cron.actAs(new Requester(
+                Optional.of("ann"), TEAM.roles(), LaunchPolicy.NONE, UserAcl.ANY.withSubmitter(Optional.of("ann"))));
+        apply("'kind':'job','command':'x','token':'read'," + EACH_MINUTE.formatted(""));
+        cron.restart();
+
+        assertThat(TaskToken.submitterOf(after(65).getFirst().info())).contains("ann");
+        assertThat(submissions.getFirst().headers()).containsKey(IoCall.CallKind.ADMITTED_HEADER);
     }
 
     @ParameterizedTest
@@ -468,6 +565,16 @@ class ScheduledWorkTest {
             }
         }
         return List.copyOf(batch.live());
+    }
+
+    /** Lets seconds pass, and returns the notifications that arrive meanwhile. */
+    private String notifications(int seconds) {
+        var received = new ArrayList<JsonNode>();
+        for (int second = 0; second < seconds; second++) {
+            after(1);
+            received.addAll(cron.io().receiveNotifications(200));
+        }
+        return received.toString();
     }
 
     /** Runs the next slot, and returns the images of its tasks. */

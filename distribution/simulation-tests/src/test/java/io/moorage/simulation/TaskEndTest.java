@@ -13,7 +13,6 @@ import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.crew.CrewSchedulerFactory;
-import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.engines.EnginesSchedulerFactory;
 import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.testkit.SchedulerHost;
@@ -34,26 +33,26 @@ class TaskEndTest {
      * {@link Kind} whether it replaces the task now, later or never. The jobs have no retries.
      */
     private static final String ENDINGS = """
-            FINISHED         -                           AGENT  ran  SUCCEEDED NONE           later never never later later later later never never
-            FAILED           -                           AGENT  ran  FAILED    NONE           later never never later later later later never never
-            FAILED           CONTAINER_LIMITATION_MEMORY AGENT  ran  FAILED    NONE           later never never later later later later never never
-            FAILED           MAX_COMPLETION_TIME_REACHED AGENT  ran  FAILED    TIME_LIMIT     later never never later later later later never never
-            FAILED           CONTAINER_LAUNCH_FAILED     AGENT  -    FAILED    START_FAILURE  later never later later later later later later later
-            ERROR            TASK_INVALID                MASTER -    INVALID   NONE           later never later later later later later later later
-            KILLED           -                           AGENT  ran  KILLED    NONE           now   never never now   later later now   never never
-            KILLED           AGENT_DRAINING              AGENT  ran  KILLED    DRAIN          now   never now   now   later now   now   now   now
-            FINISHED         AGENT_DRAINING              AGENT  ran  SUCCEEDED DRAIN          now   never now   now   later now   now   now   now
-            FAILED           AGENT_DRAINING              AGENT  ran  FAILED    DRAIN          now   never now   now   later now   now   now   now
-            DROPPED          AGENT_DRAINING              AGENT  -    DROPPED   DRAIN          now   now   now   now   later now   now   now   now
-            KILLED           CONTAINER_PREEMPTED         AGENT  ran  KILLED    PREEMPTION     now   now   now   now   now   now   now   now   now
-            FINISHED         CONTAINER_PREEMPTED         AGENT  ran  SUCCEEDED PREEMPTION     now   now   now   now   now   now   now   now   now
-            DROPPED          INVALID_OFFERS              MASTER -    DROPPED   STALE_OFFER    now   now   now   now   later now   now   now   now
-            DROPPED          INVALID_OFFERS              AGENT  -    DROPPED   STALE_OFFER    now   now   now   now   later now   now   now   now
-            DROPPED          AGENT_RESTARTED             AGENT  -    DROPPED   NONE           later never later now   later later later later later
-            GONE             RECONCILIATION              MASTER -    MISSING   NONE           later never later now   later later later later later
-            GONE             RECONCILIATION              MASTER ran  MISSING   NONE           later never never now   later later later never never
-            GONE             AGENT_RESTARTED             AGENT  ran  GONE      NONE           later never never now   later later later never never
-            GONE_BY_OPERATOR AGENT_REMOVED_BY_OPERATOR   MASTER ran  UNKNOWN   NONE           now   never never now   later later now   never never
+            FINISHED         -                           AGENT  ran  SUCCEEDED NONE           later never never later later later later never
+            FAILED           -                           AGENT  ran  FAILED    NONE           later never never later later later later never
+            FAILED           CONTAINER_LIMITATION_MEMORY AGENT  ran  FAILED    NONE           later never never later later later later never
+            FAILED           MAX_COMPLETION_TIME_REACHED AGENT  ran  FAILED    TIME_LIMIT     later never never later later later later never
+            FAILED           CONTAINER_LAUNCH_FAILED     AGENT  -    FAILED    START_FAILURE  later never later later later later later later
+            ERROR            TASK_INVALID                MASTER -    INVALID   NONE           later never later later later later later later
+            KILLED           -                           AGENT  ran  KILLED    NONE           now   never never now   later later now   never
+            KILLED           AGENT_DRAINING              AGENT  ran  KILLED    DRAIN          now   never now   now   later now   now   now
+            FINISHED         AGENT_DRAINING              AGENT  ran  SUCCEEDED DRAIN          now   never now   now   later now   now   now
+            FAILED           AGENT_DRAINING              AGENT  ran  FAILED    DRAIN          now   never now   now   later now   now   now
+            DROPPED          AGENT_DRAINING              AGENT  -    DROPPED   DRAIN          now   now   now   now   later now   now   now
+            KILLED           CONTAINER_PREEMPTED         AGENT  ran  KILLED    PREEMPTION     now   now   now   now   now   now   now   now
+            FINISHED         CONTAINER_PREEMPTED         AGENT  ran  SUCCEEDED PREEMPTION     now   now   now   now   now   now   now   now
+            DROPPED          INVALID_OFFERS              MASTER -    DROPPED   STALE_OFFER    now   now   now   now   later now   now   now
+            DROPPED          INVALID_OFFERS              AGENT  -    DROPPED   STALE_OFFER    now   now   now   now   later now   now   now
+            DROPPED          AGENT_RESTARTED             AGENT  -    DROPPED   NONE           later never later now   later later later later
+            GONE             RECONCILIATION              MASTER -    MISSING   NONE           later never later now   later later later later
+            GONE             RECONCILIATION              MASTER ran  MISSING   NONE           later never never now   later later later never
+            GONE             AGENT_RESTARTED             AGENT  ran  GONE      NONE           later never never now   later later later never
+            GONE_BY_OPERATOR AGENT_REMOVED_BY_OPERATOR   MASTER ran  UNKNOWN   NONE           now   never never now   later later now   never
             """;
 
     private enum Kind {
@@ -64,8 +63,7 @@ class TaskEndTest {
         CREW,
         CREW_IN_FORMAT,
         SERVICE_IN_FORMAT,
-        JOB_IN_FORMAT,
-        SCHEDULED_IN_FORMAT
+        JOB_IN_FORMAT
     }
 
     static Stream<List<String>> endings() {
@@ -139,7 +137,6 @@ class TaskEndTest {
                         "service",
                         "'moorage': 1, 'kind': 'service', 'id': 'w', 'command': 'serve'");
             case JOB_IN_FORMAT -> submit(new BatchSchedulerFactory(), "batch", job);
-            case SCHEDULED_IN_FORMAT -> submit(new CronSchedulerFactory(), "cron", job + ", 'schedule': 'R1//P1D'");
             case CREW -> submit(new CrewSchedulerFactory(), "crew", crew);
             case CREW_IN_FORMAT -> submit(new CrewSchedulerFactory(), "crew", "'moorage': 1, 'kind': 'crew', " + crew);
         };

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.FetchUri;
-import io.moorage.api.Role;
-import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.testkit.SchedulerHost;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -126,37 +124,6 @@ class CronKindTest {
         host.settle(4);
         assertThat(host.live()).isEmpty();
         assertThat(host.get(KIND).path("workloads")).isEmpty();
-    }
-
-    @Test
-    void shouldRunEachJobWhereItsNamedVolumeIs() {
-        var host = new SchedulerHost(new CronSchedulerFactory(), 1);
-        var one = host.addAgent("a", 4);
-        var two = host.addAgent("b", 4);
-        host.volumes().create(Role.DEFAULT, "orders", 1, two);
-        host.grantNotifications("https://hooks.example");
-        for (var name : List.of("missing", "orders")) {
-            host.request(
-                    "PUT",
-                    KIND,
-                    "{'moorage':1,'kind':'job','id':'%1$s','command':'x','notify':'https://hooks.example/a','schedule':'R/2026-01-01T00:00:01Z/P1D','volumes':{'data':{'name':'%1$s'}}}"
-                            .formatted(name));
-        }
-        host.restart();
-        host.settle(3);
-        assertThat(host.live()).hasSize(1).isEqualTo(host.tasksOn(two));
-        assertThat(host.get("/moorage/v1/explain/work/cron/missing").toString())
-                .contains("Volume 'missing' does not exist");
-
-        host.agentDown(two);
-        host.volumes().set("orders", ClusterVolume.State.READY, one);
-        host.volumes().report("orders", "RECOVERED", "One hour old.");
-        host.settle(4);
-        assertThat(host.tasksOn(one)).hasSize(1);
-        assertThat(host.io().receiveNotifications(200))
-                .singleElement()
-                .asString()
-                .contains("One hour old.");
     }
 
     @Test

@@ -4,16 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.ContainerId;
-import io.moorage.api.ContainerStatus;
-import io.moorage.api.StartReport;
-import io.moorage.api.TaskSettings;
-import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Response;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The defaults of schedules in the format {@code moorage: 1}, and what the master learns of skipped runs. */
 class FormatSchedulesTest extends CronScenario {
     private static final String KIND = "/moorage/v1/workloads/cron";
+
+    private final FakeBatch batch = new FakeBatch(host);
 
     @ParameterizedTest
     @ValueSource(
@@ -33,11 +31,11 @@ class FormatSchedulesTest extends CronScenario {
     void shouldNotRunForATimeBeforeTheJobExisted(String schedule) {
         host.advance(Duration.ofSeconds(27));
         apply(schedule);
-        assertThat(drain("a")).isEmpty();
+        assertThat(runs()).isEmpty();
         assertThat(history("a")).isEmpty();
 
         host.advance(Duration.ofHours(1));
-        assertThat(drain("a")).containsExactly(60L);
+        assertThat(runs()).containsExactly(60L);
     }
 
     @Test
@@ -55,7 +53,7 @@ class FormatSchedulesTest extends CronScenario {
         apply("'30 * * * *'");
         host.advance(Duration.ofSeconds(310));
         apply("'5 * * * *'");
-        assertThat(drain("a")).isEmpty();
+        assertThat(runs()).isEmpty();
     }
 
     @ParameterizedTest
@@ -70,13 +68,13 @@ class FormatSchedulesTest extends CronScenario {
     void shouldAcceptTheFileOfAScheduleThatHasEnded() {
         apply("'R1/2026-01-01T00:01:00Z/P1D'");
         host.advance(MINUTE);
-        assertThat(drain("a")).containsExactly(1L);
+        assertThat(runs()).containsExactly(1L);
 
         assertThat(apply("'R1/2026-01-01T00:01:00Z/P1D'").get("changed").asBoolean())
                 .isFalse();
         apply("'R1/2026-01-01T00:05:00Z/P1D'");
         host.advance(Duration.ofMinutes(4));
-        assertThat(drain("a")).containsExactly(5L);
+        assertThat(runs()).containsExactly(5L);
     }
 
     @Test
@@ -91,7 +89,7 @@ class FormatSchedulesTest extends CronScenario {
         host.outage(Duration.ofMinutes(50));
 
         assertThat(row().get("details").has("skipped")).isFalse();
-        assertThat(drain("a")).containsExactly(20L);
+        assertThat(runs()).containsExactly(20L);
     }
 
     @ParameterizedTest
@@ -122,13 +120,13 @@ class FormatSchedulesTest extends CronScenario {
 
         assertThat(apply("'20 * * * *'").get("warnings").toString()).contains("moor jobs a --resume");
         host.outage(Duration.ofMinutes(50));
-        assertThat(drain("a")).isEmpty();
+        assertThat(runs()).isEmpty();
 
         assertThat(apply("{'at':'20 * * * *','suspended':false}").get("warnings"))
                 .isEmpty();
-        assertThat(drain("a")).isEmpty();
+        assertThat(runs()).isEmpty();
         host.advance(Duration.ofMinutes(30));
-        assertThat(drain("a")).containsExactly(80L);
+        assertThat(runs()).containsExactly(80L);
     }
 
     @Test
@@ -137,7 +135,8 @@ class FormatSchedulesTest extends CronScenario {
         host.outage(Duration.ofMinutes(30));
         assertThat(row().at("/details/skipped").asText()).contains("after an outage");
 
-        run("a", TaskState.TASK_FINISHED);
+        assertThat(status("PUT", "job/a")).isEqualTo(204);
+        assertThat(runs()).hasSize(1);
         assertThat(row().get("details").has("skipped")).isTrue();
         host.advance(Duration.ofMinutes(6));
         assertThat(row().get("details").has("skipped")).isFalse();
@@ -147,12 +146,12 @@ class FormatSchedulesTest extends CronScenario {
     void shouldReportARunThatIsSkippedWhileTheEarlierOneHangs() {
         apply("'10,20 * * * *'");
         host.advance(Duration.ofMinutes(10));
-        onlyTask("a");
+        assertThat(batch.running()).hasSize(1);
         host.advance(Duration.ofMinutes(10));
         assertThat(row().at("/details/skipped").asText()).contains("still active");
         assertThat(row().get("details").has("notifies")).isFalse();
 
-        succeed("a");
+        batch.end("succeeded", Map.of());
         assertThat(row().get("details").has("skipped")).isFalse();
     }
 
@@ -162,28 +161,48 @@ class FormatSchedulesTest extends CronScenario {
         var working = "sha256:" + "b".repeat(64);
         apply("'0 * * * *','retries':0,'image':'app:1'");
 
-        assertThat(runWith(broken, TaskState.TASK_FAILED)).isEqualTo("app:1 NEWEST");
-        assertThat(runWith(working, TaskState.TASK_FINISHED)).isEqualTo("app:1 NEWEST");
+        assertThat(runWith(broken, "failed")).isEqualTo("app:1");
+        assertThat(runWith(working, "succeeded")).isEqualTo("app:1");
         host.restart();
         apply("'1 * * * *','retries':0,'image':'app:1'");
-        assertThat(runWith(broken, TaskState.TASK_FAILED)).isEqualTo("app:1@" + working + " PINNED");
-        assertThat(runWith(broken, TaskState.TASK_FINISHED)).isEqualTo("app:1@" + working + " PINNED");
+        assertThat(runWith(broken, "failed")).isEqualTo("app:1@" + working);
+        assertThat(runWith(broken, "succeeded")).isEqualTo("app:1@" + working);
 
         apply("'1 * * * *','retries':0,'image':'app:1','env':{'A':'b'}");
-        assertThat(runWith(broken, TaskState.TASK_FINISHED)).isEqualTo("app:1 NEWEST");
+        assertThat(runWith(broken, "succeeded")).isEqualTo("app:1");
     }
 
-    /** Runs the next slot, whose agent reports this digest. Returns the image and the resolution that the task asked for. */
-    private String runWith(String digest, TaskState end) {
+    @Test
+    void shouldContinueInAFurtherBatchJobUntilAllRetriesAreUsed() {
+        apply("'R1//P1D','retries':150");
+
+        assertThat(batch.running().getFirst().at("/retries/count").asInt()).isEqualTo(99);
+        batch.end("failed", Map.of("attempts", "100"));
+        host.restart();
+        assertThat(batch.running().getFirst().at("/retries/count").asInt()).isEqualTo(50);
+        batch.end("failed", Map.of("attempts", "51"));
+
+        assertThat(batch.running()).isEmpty();
+        assertThat(history("a", "outcome")).containsExactly("FAILED");
+    }
+
+    /** Runs the next slot, which reports this digest. Returns the image that it was submitted with. */
+    private String runWith(String digest, String status) {
         host.advance(Duration.ofHours(1));
-        host.offer();
-        var task = host.live().getFirst().info();
-        var container = new ContainerStatus(new ContainerId("c"), "", 1)
-                .withStart(new StartReport(Optional.of(digest), new TreeMap<>()));
-        host.sendRunning(task.taskId(), container);
-        host.update(task.taskId(), end);
-        return task.container().orElseThrow().image() + " "
-                + TaskSettings.of(task).imageResolution().orElseThrow();
+        var image = batch.running().getFirst().at("/image/name").asText();
+        batch.end(status, Map.of("digest:", digest));
+        return image;
+    }
+
+    /** Finishes runs, with a failover after each, and returns their due times in minutes since midnight. */
+    private List<Long> runs() {
+        var minutes = new ArrayList<Long>();
+        for (var jobs = batch.running(); !jobs.isEmpty(); jobs = batch.running()) {
+            jobs.forEach(job -> minutes.add(job.at("/env/MOORAGE_RUN_TIME").asLong() / 60_000 % 1440));
+            batch.end("succeeded", Map.of());
+            host.restart();
+        }
+        return minutes;
     }
 
     private JsonNode row() {

@@ -194,6 +194,14 @@ public sealed interface IoCall {
      */
     @TypeName("CallKind")
     record CallKind(String id, Request request) implements IoCall {
+        /**
+         * The header of a request for work that passed the launch policy when the sender stored it. The kind then gets no policy, so a
+         * stricter one does not stop the work. The master still checks its launches; see {@link PluginLabels#RUNS_IN}.
+         *
+         * @since 0.6
+         */
+        public static final String ADMITTED_HEADER = "x-moor-admitted";
+
         public CallKind {
             Objects.requireNonNull(id);
             requireSize(request.body());

@@ -26,7 +26,10 @@ public final class PluginLabels {
     /** What messages call a workload, such as {@code Cron job}. The default is the name of its kind. */
     public static final String NOUN = "moorage.workloads.noun";
 
-    /** The ID of the plugin that executes a workload's runs, as workloads named {@code ID-TAG}. A tag has eight hex digits. */
+    /**
+     * The ID of the plugin that executes a workload's runs, as workloads named {@code ID-TAG}. A tag has eight hex digits. That plugin
+     * shares the exemptions of {@link SchedulerCall.DeclareStored}.
+     */
     public static final String RUNS_IN = "moorage.workloads.runs-in";
 
     /**

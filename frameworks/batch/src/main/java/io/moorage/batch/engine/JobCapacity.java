@@ -21,6 +21,9 @@ public record JobCapacity(BatchState state) {
     /** Agents have deleted such a job's logs and outputs by default. */
     private static final Duration EXPIRES_AFTER = Duration.ofDays(7);
 
+    /** A schedule has recorded the result of its run by then. */
+    private static final Duration RUN_EXPIRES_AFTER = Duration.ofMinutes(1);
+
     /** The jobs that make room for one submission are marked as removed in one batch. */
     private static final int EXPIRED_MAX = 1_000;
 
@@ -48,7 +51,8 @@ public record JobCapacity(BatchState state) {
                 jobs.size(),
                 () -> own.get().count())) {
             return Result.refused(
-                    Kind.INVALID,
+                    // The run of a schedule waits for room.
+                    jobs.getFirst().scheduled() ? Kind.CONFLICT : Kind.INVALID,
                     "The limit of %d jobs has been reached. Remove a job first, or set 'forgetAfter'.",
                     JOBS.max());
         }
@@ -81,11 +85,15 @@ public record JobCapacity(BatchState state) {
                 .flatMap(job -> job.after().stream())
                 .collect(Collectors.toSet());
         var cutoff = turn.now().minus(EXPIRES_AFTER);
+        var runCutoff = turn.now().minus(RUN_EXPIRES_AFTER);
         Predicate<Job> isExpired = job -> job.over()
                 && !job.removing()
                 && !needed.contains(job.id())
-                && job.definition().forgetAfterSeconds().isEmpty()
-                && job.endedAt().filter(cutoff::isAfter).isPresent();
+                && (job.definition().scheduled()
+                        || job.definition().forgetAfterSeconds().isEmpty())
+                && job.endedAt()
+                        .filter((job.definition().scheduled() ? runCutoff : cutoff)::isAfter)
+                        .isPresent();
         var candidates = state.jobs().stream()
                 .filter(isExpired)
                 .sorted(Comparator.comparing(job -> job.endedAt().orElseThrow()))

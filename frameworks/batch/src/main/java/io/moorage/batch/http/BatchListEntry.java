@@ -10,6 +10,7 @@ import io.moorage.workload.kind.ListEntry.Status;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /** Builds the list row of one job, or of the jobs of a workflow. */
@@ -37,12 +38,8 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
         if (jobs.stream().anyMatch(job -> job.definition().claim().revocable())) {
             entry.revocable(sum(Job::evictions));
         }
-        // The cron framework sets this variable, and reports the run's result as its own job's.
-        if (first.definition().spec().env().containsKey("MOORAGE_RUN_TIME")) {
-            entry.column("trigger", "schedule");
-            jobs.forEach(job -> entry.column(
-                    ImageTag.COLUMN + job.definition().step().map(Step::name).orElse(ImageTag.NO_STEP),
-                    job.imageDigest().orElse("")));
+        if (first.definition().scheduled()) {
+            addScheduleColumns(entry);
         }
         if (first.removing()) {
             return entry.status(Status.STOPPING, "");
@@ -52,6 +49,28 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
         }
         addObstacles(entry);
         return running > 0 ? entry.status(Status.RUNNING, failures()) : idle(entry);
+    }
+
+    /** The cron framework reports a run's state and result as its own job's. */
+    private void addScheduleColumns(ListEntry entry) {
+        entry.column("trigger", "schedule");
+        jobs.forEach(job -> entry.column(
+                ImageTag.COLUMN + job.definition().step().map(Step::name).orElse(ImageTag.NO_STEP),
+                job.imageDigest().orElse("")));
+        if (sum(Job::tasks) == 1) {
+            entry.column("attempts", jobs.getFirst().tries(0));
+        }
+        latestFailure()
+                .ifPresent(
+                        failure -> entry.column("failedTask", failure.taskId().value()));
+        new BatchStall(engine, jobs)
+                .find()
+                .filter(stall -> stall.outage().orElseThrow().progress() == 0)
+                .ifPresent(stall -> entry.column("stall", stall.message()));
+    }
+
+    private Optional<Job.Failure> latestFailure() {
+        return jobs.stream().flatMap(job -> job.failures().stream()).max(Comparator.comparing(Job.Failure::at));
     }
 
     /** Reports the facts with which the master finds a blocking quota or agent. */
@@ -106,7 +125,7 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
 
     private String failures() {
         long failed = sum(Job::failed);
-        var latest = jobs.stream().flatMap(job -> job.failures().stream()).max(Comparator.comparing(Job.Failure::at));
+        var latest = latestFailure();
         return failed == 0
                 ? ""
                 : "%d of %d failed. %s"

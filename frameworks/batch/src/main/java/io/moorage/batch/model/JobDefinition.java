@@ -51,6 +51,11 @@ public record JobDefinition(
         return LEGAL_ID.matcher(id).matches();
     }
 
+    /** Returns whether this is the run of a schedule, which reports its result. Only such a run has a scheduled time. */
+    public boolean scheduled() {
+        return spec.env().containsKey("MOORAGE_RUN_TIME");
+    }
+
     /** What the tasks do; each command goes to {@code /bin/sh -c}. */
     public sealed interface Work {
         IndexRange range();

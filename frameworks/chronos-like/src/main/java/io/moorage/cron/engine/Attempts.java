@@ -1,6 +1,7 @@
 package io.moorage.cron.engine;
 
 import io.moorage.api.ExitStatus;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Outcome;
@@ -104,12 +105,16 @@ final class Attempts {
     }
 
     /** Finishes a run whose batch job has ended. The batch framework has done its retries. */
-    void endedInBatch(Turn turn, Instance instance, Outcome outcome, String message) {
+    void endedInBatch(Turn turn, Instance instance, Outcome outcome, String message, Optional<TaskId> failedTask) {
         state.remove(instance);
         var text = replaced(instance, outcome) && outcome == Outcome.KILLED ? Ended.REPLACED : message;
         state.job(instance.run().job())
                 .ifPresent(job -> finish(
-                        turn, job, instance, record(job, instance, outcome, Optional.empty(), text, turn.now())));
+                        turn,
+                        job,
+                        instance,
+                        record(job, instance, outcome, Optional.empty(), text, turn.now()),
+                        failedTask));
     }
 
     /** Ends an attempt from a backup. The lost masters may have received its result, and run the retries and dependent jobs. */
@@ -149,6 +154,10 @@ final class Attempts {
     }
 
     private void finish(Turn turn, Job job, Instance instance, Ended last) {
+        finish(turn, job, instance, last, Optional.of(last.taskId()));
+    }
+
+    private void finish(Turn turn, Job job, Instance instance, Ended last, Optional<TaskId> task) {
         if (replaced(instance, last.outcome())) {
             // The deleted instance may have been the only record that its slot is decided.
             state.putProgress(job);
@@ -158,7 +167,7 @@ final class Attempts {
                     job,
                     instance.run().origin().withRootTimeIfAbsent(last.due()),
                     last.outcome() == Outcome.SUCCEEDED);
-            notifications.finished(turn, job.name(), last);
+            notifications.finished(turn, job.name(), last, task);
         }
     }
 

@@ -10,8 +10,11 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.UserAcl;
 import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Outcome;
+import io.moorage.cron.model.BatchWork;
+import io.moorage.cron.model.JobDefinition;
 import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
@@ -20,6 +23,7 @@ import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.launch.Alarms;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the arrays, gangs and workflows of schedules as batch jobs, and polls their results. A run and the ID of its batch job are
+ * Runs the work of schedules as batch jobs, and polls their results. A run and the ID of its batch job are
  * stored before the job is submitted, and a submission only creates. Repeating it after a failover therefore starts nothing twice.
  */
 public final class BatchRuns {
@@ -41,7 +45,11 @@ public final class BatchRuns {
 
     private static final int IN_FLIGHT_MAX = 32;
     private static final int STARTS_PER_TURN_MAX = 200;
-    private static final Duration POLL_PAUSE = Duration.ofSeconds(2);
+    private static final Duration POLL_PAUSE_MIN = Duration.ofMillis(200);
+    private static final Duration POLL_PAUSE_MAX = Duration.ofSeconds(2);
+
+    private static final Set<String> IDLE =
+            Set.of(ListEntry.Status.WAITING.label(), ListEntry.Status.UNSCHEDULABLE.label());
 
     private final CronState state;
     private final Attempts attempts;
@@ -51,10 +59,26 @@ public final class BatchRuns {
     /** The runs to stop whose batch jobs were unfinished at the last poll. */
     private final Set<TaskId> removable = new HashSet<>();
 
-    private final Map<TaskId, String> messages = new HashMap<>();
+    private final Map<TaskId, Report> reports = new HashMap<>();
+
+    /** The definition that each run was last submitted with; unknown after a failover. */
+    private final Map<TaskId, JobDefinition> submitted = new HashMap<>();
+
+    /**
+     * What the batch framework last reported about an active run.
+     *
+     * @param stall why it gets nowhere; may be empty, like the message
+     */
+    public record Report(String message, boolean unschedulable, String stall) {
+        static Report of(String message) {
+            return new Report(message, false, "");
+        }
+    }
 
     private enum Action {
         SUBMIT,
+        /** Gives a batch job that waits the changed work. The batch framework rejects that if it would lose anything. */
+        REPLACE,
         POLL,
         REMOVE
     }
@@ -69,7 +93,7 @@ public final class BatchRuns {
         for (int count = 0;
                 count < STARTS_PER_TURN_MAX
                         && state.outdatedRuns().isEmpty()
-                        && !state.dueForBatch().isEmpty();
+                        && nextStart().filter(at -> !at.isAfter(turn.now())).isPresent();
                 count++) {
             var run = state.dueForBatch().getFirst();
             var instance = Instance.inBatch(run, turn.now());
@@ -86,14 +110,19 @@ public final class BatchRuns {
     }
 
     Optional<Instant> wakeAt() {
-        return state.dueForBatch().isEmpty()
-                ? nextCalls.first().filter(any -> inFlight.size() < IN_FLIGHT_MAX)
-                : Optional.of(Instant.EPOCH);
+        return Stream.concat(
+                        nextStart().stream(), nextCalls.first().filter(any -> inFlight.size() < IN_FLIGHT_MAX).stream())
+                .min(Comparator.naturalOrder());
     }
 
-    /** Returns the latest message of the batch framework about an active run, which may be empty. */
-    String message(Instance run) {
-        return messages.getOrDefault(run.taskId(), "");
+    private Optional<Instant> nextStart() {
+        return state.dueForBatch().isEmpty()
+                ? Optional.empty()
+                : Optional.of(state.dueForBatch().getFirst().notBefore());
+    }
+
+    Report report(Instance run) {
+        return reports.getOrDefault(run.taskId(), Report.of(""));
     }
 
     private void wake(Instance run, Instant at) {
@@ -105,28 +134,8 @@ public final class BatchRuns {
         var work = job.flatMap(found -> found.definition().batchWork())
                 .filter(any -> !run.running() && run.stopping().isEmpty() && !fromBackup(run));
         if (work.isPresent()) {
-            var definition = work.get()
-                    .run(
-                            run.host(),
-                            run.run().due(),
-                            run.run().origin().rootTime(),
-                            run.run().input().parameters(),
-                            state.images().launch(job.orElseThrow(), run.taskId()));
-            send(
-                    turn,
-                    run,
-                    Action.SUBMIT,
-                    new Request(
-                            "PUT",
-                            PATH,
-                            Map.of(
-                                    "revision",
-                                    List.of("none"),
-                                    "runOf",
-                                    List.of(work.get().workload())),
-                            Map.of(),
-                            Blob.utf8(definition.toString()),
-                            Requester.of(work.get().authorRoles(), LaunchPolicy.NONE)));
+            state.images().launch(job.orElseThrow(), run.taskId());
+            submit(turn, run, Action.SUBMIT, job.orElseThrow());
         } else if (removable.remove(run.taskId())) {
             send(turn, run, Action.REMOVE, removal(run.host()));
         } else {
@@ -141,6 +150,37 @@ public final class BatchRuns {
                             Map.of(),
                             Blob.EMPTY));
         }
+    }
+
+    private void submit(Turn turn, Instance instance, Action action, Job job) {
+        var work = job.definition().batchWork().orElseThrow();
+        var run = instance.run();
+        var definition = work.run(
+                job.definition(),
+                instance.host(),
+                run.due(),
+                run.origin().rootTime(),
+                run.attempt(),
+                run.input(),
+                job.progress().imageDigests());
+        var query = new HashMap<>(Map.of("runOf", List.of(work.workload())));
+        if (action == Action.SUBMIT) {
+            query.put("revision", List.of("none"));
+        }
+        var request = new Request(
+                "PUT",
+                PATH,
+                query,
+                work.admitted() ? Map.of(IoCall.CallKind.ADMITTED_HEADER, "true") : Map.of(),
+                Blob.utf8(definition.toString()),
+                new Requester(
+                        Optional.empty(),
+                        work.admitted() ? List.of() : work.authorRoles(),
+                        LaunchPolicy.NONE,
+                        UserAcl.ANY.withSubmitter(
+                                job.definition().spec().options().submitter())));
+        submitted.put(instance.taskId(), job.definition());
+        send(turn, instance, action, request);
     }
 
     /** The lost masters may have submitted such a run after the backup. */
@@ -168,13 +208,15 @@ public final class BatchRuns {
             return;
         }
         var run = state.batchRuns().find(new TaskId(id)).orElseThrow();
-        wake(run, turn.now().plus(POLL_PAUSE));
+        // A short run is polled often, so that its end is known before the next slot.
+        long age = Duration.between(run.stagedAt(), turn.now()).toMillis();
+        wake(run, turn.now().plusMillis(Math.clamp(age / 4, POLL_PAUSE_MIN.toMillis(), POLL_PAUSE_MAX.toMillis())));
         if (event instanceof IoEvent.HttpResponded responded) {
             responded(turn, run, action, responded.response());
         } else if (event instanceof IoEvent.HttpFailed failed && failed.cause() == IoEvent.FailureCause.NOT_ALLOWED) {
             end(turn, run, Outcome.FAILED, failed.message());
         } else {
-            messages.put(run.taskId(), "The batch framework is not responding.");
+            reports.put(run.taskId(), Report.of("The batch framework is not responding."));
         }
     }
 
@@ -186,9 +228,9 @@ public final class BatchRuns {
         if (action == Action.POLL && status == 200) {
             polled(turn, run, body.path("workloads").path(0));
         } else if (action == Action.SUBMIT && (status < 300 || status == 412)) {
-            messages.remove(run.taskId());
+            reports.put(run.taskId(), Report.of(""));
             state.put(run.startedAt(turn.now()));
-        } else if (action == Action.SUBMIT && status < 500) {
+        } else if (action == Action.SUBMIT && status < 500 && status != 409) {
             var details = body.findValues("errors").stream()
                     .map(errors -> " " + errors.path(0).asText())
                     .collect(Collectors.joining());
@@ -199,7 +241,7 @@ public final class BatchRuns {
                     "The batch framework rejected the run: "
                             + body.path("message").asText() + details);
         } else {
-            messages.put(run.taskId(), body.path("message").asText());
+            reports.put(run.taskId(), Report.of(body.path("message").asText()));
         }
     }
 
@@ -209,18 +251,55 @@ public final class BatchRuns {
             missing(turn, run);
         } else if (status.equals(ListEntry.Status.SUCCEEDED.label())) {
             state.job(run.run().job())
-                    .flatMap(job -> state.images().update(job, run.taskId(), digests(row), true))
+                    .flatMap(job -> state.images().succeeded(job, run.taskId(), digests(row)))
                     .ifPresent(state::put);
             end(turn, run, Outcome.SUCCEEDED, "");
         } else if (status.equals(ListEntry.Status.FAILED.label())) {
-            end(turn, run, Outcome.FAILED, row.path("message").asText());
+            failed(turn, run, row);
         } else {
-            messages.put(run.taskId(), row.path("message").asText());
+            reports.put(
+                    run.taskId(),
+                    new Report(
+                            row.path("message").asText(),
+                            status.equals(ListEntry.Status.UNSCHEDULABLE.label()),
+                            row.at("/details/stall").asText()));
             state.put(run.startedAt(turn.now()));
             if (run.stopping().isPresent() && !status.equals(ListEntry.Status.STOPPING.label())) {
                 removable.add(run.taskId());
                 wake(run, turn.now());
+            } else if (run.stopping().isEmpty() && IDLE.contains(status)) {
+                state.job(run.run().job()).filter(job -> isOutdated(run, job)).ifPresent(job -> {
+                    nextCalls.set(run.taskId(), Optional.empty());
+                    submit(turn, run, Action.REPLACE, job);
+                });
             }
+        }
+    }
+
+    private boolean isOutdated(Instance run, Job job) {
+        var known = submitted.get(run.taskId());
+        return job.definition().batchWork().isPresent()
+                && (known == null || !known.hasSameWorkAs(job.definition()));
+    }
+
+    private void forget(Instance run) {
+        reports.remove(run.taskId());
+        submitted.remove(run.taskId());
+    }
+
+    private void failed(Turn turn, Instance run, JsonNode row) {
+        int used = run.run().attempt() + BatchWork.ATTEMPTS_MAX;
+        if (row.at("/details/attempts").asInt() >= BatchWork.ATTEMPTS_MAX
+                && run.stopping().isEmpty()
+                && state.job(run.run().job())
+                        .filter(job -> used <= job.policy().retries())
+                        .isPresent()) {
+            forget(run);
+            state.remove(run);
+            state.put(run.run().continued(used, turn.entropy().hex(), turn.now()));
+        } else {
+            var task = row.path("details").optional("failedTask").map(id -> new TaskId(id.asText()));
+            end(turn, run, Outcome.FAILED, row.path("message").asText(), task);
         }
     }
 
@@ -239,16 +318,20 @@ public final class BatchRuns {
         } else if (fromBackup(run)) {
             attempts.restored(turn, run);
         } else {
-            // The job was changed to a single task before this run was submitted.
-            messages.remove(run.taskId());
+            // The job was rolled back to Chronos' syntax before this run was submitted.
+            forget(run);
             state.remove(run);
             state.put(run.run().anew(turn.entropy().hex()));
         }
     }
 
     private void end(Turn turn, Instance run, Outcome outcome, String message) {
-        messages.remove(run.taskId());
-        attempts.endedInBatch(turn, run, outcome, message);
+        end(turn, run, outcome, message, Optional.empty());
+    }
+
+    private void end(Turn turn, Instance run, Outcome outcome, String message, Optional<TaskId> failedTask) {
+        forget(run);
+        attempts.endedInBatch(turn, run, outcome, message, failedTask);
         state.history(run.run().job()).entries().stream()
                 .flatMap(entry -> entry instanceof Ended ended ? ended.batchJob().stream() : Stream.empty())
                 .skip(KEPT_MAX)

@@ -89,6 +89,13 @@ public final class CronEngine {
                         run -> state.queue().count(run) > 0 && !run.notBefore().isAfter(now));
     }
 
+    /** Returns what the batch framework reports about a job's active runs. */
+    public List<BatchRuns.Report> batchReports(Job job) {
+        return state.batchRuns().of(job.name()).stream()
+                .map(steering.batchRuns()::report)
+                .toList();
+    }
+
     /** What of a job waits for offers. */
     public WaitingWork waitingWork(Job job, Instant now) {
         return new WaitingWork(

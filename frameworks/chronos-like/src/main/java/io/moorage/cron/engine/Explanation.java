@@ -26,7 +26,7 @@ final class Explanation {
                             run.run().due(),
                             run.host(),
                             run.stopping().isPresent() ? " and is being killed" : "",
-                            batchRuns.message(run))
+                            batchRuns.report(run).message())
                     .strip());
         }
         for (var instance : state.tracker().of(job.name())) {

@@ -2,12 +2,10 @@ package io.moorage.cron.engine;
 
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
-import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.Turn;
 import io.moorage.workload.clock.ClockCorrection;
 import io.moorage.workload.task.InstanceListener;
 import java.time.Instant;
-import java.util.Map;
 
 /** What facts about launched runs mean. */
 final class InstanceFacts implements InstanceListener<Instance> {
@@ -21,7 +19,6 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public void reached(Turn turn, Instance instance, TaskStatus status) {
-        noteImage(instance, status);
         if (status.state() == TaskState.TASK_STARTING) {
             state.progressed(instance, turn.now());
         }
@@ -38,7 +35,6 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public void ended(Turn turn, Instance instance, TaskStatus status) {
-        noteImage(instance, status);
         attempts.ended(turn, instance, status);
     }
 
@@ -50,16 +46,6 @@ final class InstanceFacts implements InstanceListener<Instance> {
     @Override
     public void settled(Instance instance) {
         state.touch(instance);
-    }
-
-    private void noteImage(Instance instance, TaskStatus status) {
-        var digests = ImageTag.reportedDigest(status)
-                .map(digest -> Map.of(ImageTag.NO_STEP, digest))
-                .orElse(Map.of());
-        boolean succeeded = status.state() == TaskState.TASK_FINISHED;
-        state.job(instance.run().job())
-                .flatMap(job -> state.images().update(job, status.taskId(), digests, succeeded))
-                .ifPresent(state::put);
     }
 
     /** The time limit counts from the start, so a time that shows the agent's clock to be wrong is not used. */

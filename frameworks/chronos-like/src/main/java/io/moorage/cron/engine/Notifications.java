@@ -1,6 +1,7 @@
 package io.moorage.cron.engine;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.WebhookGrant;
 import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Outcome;
@@ -35,8 +36,8 @@ final class Notifications {
         this.state = state;
     }
 
-    /** Handles the last attempt of a run. */
-    void finished(Turn turn, JobName name, Ended last) {
+    /** Handles the last attempt of a run. The log of the task explains a failure. */
+    void finished(Turn turn, JobName name, Ended last, Optional<TaskId> task) {
         if (last.outcome() == Outcome.SUCCEEDED) {
             state.notifier().finished(turn, name.value(), Observation.of(Condition.SUCCEEDED));
             if (setAlert(name, Event.FAILURE, false)) {
@@ -47,7 +48,7 @@ final class Notifications {
                     .finished(
                             turn,
                             name.value(),
-                            new Observation(Condition.FAILED, last.message(), Optional.of(last.taskId())));
+                            new Observation(Condition.FAILED, last.message(), task));
             setAlert(name, Event.FAILURE, true);
             send(turn, name, Event.FAILURE, "failed. " + last.message(), details(last));
         }

@@ -108,6 +108,11 @@ public record Run(
         return new Run(job, due, slot, mark, attempt, input, origin, earliest, evictions);
     }
 
+    /** Returns the run for a further batch job, after its earlier ones have used this many attempts. */
+    Run continued(int used, String otherMark, Instant at) {
+        return new Run(job, due, slot, otherMark, used, input, origin, at, evictions);
+    }
+
     Run again(Instant at) {
         return new Run(job, due, slot, mark, attempt + 1, input, origin, at, evictions);
     }

@@ -3,15 +3,12 @@ package io.moorage.cron.engine;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
-import io.moorage.cron.model.Behavior;
-import io.moorage.cron.model.FormatVariable;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobDefinition.Demand;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.RunVariable;
 import io.moorage.cron.model.Trigger;
 import io.moorage.cron.model.UrlCommand;
-import io.moorage.framework.model.SandboxCommand;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.offer.AgentOffer;
@@ -21,17 +18,13 @@ import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskBuilder;
 import io.moorage.workload.spec.TaskCandidate;
-import io.moorage.workload.spec.TaskCommand;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/** Launches runs on the offers of one event. */
+/** Launches the runs of Chronos' jobs on the offers of one event. */
 final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
 
     private final CronState state;
@@ -136,7 +129,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
                 kind(run).claim().revocable()));
         new Notifications(state).launched(turn, run);
         var job = job(run);
-        var task = new TaskBuilder(job.spec(), environment(job, run))
+        return new TaskBuilder(job.spec(), environment(job, run))
                 .submitted(
                         run.due(),
                         job.trigger() instanceof Trigger.Dependent dependent
@@ -146,55 +139,20 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
                                 : List.of(),
                         job.policy().completionMax())
                 .overrideEnv(run.input().parameters())
-                .command(command(job).append(run.input().arguments()))
+                .command(UrlCommand.resolve(job.spec().command()).append(run.input().arguments()))
                 .build(run.taskId(), job.name().value(), offer.agentId());
-        return state.images().pin(state.job(run.job()).orElseThrow(), task);
     }
 
-    private static TaskCommand command(JobDefinition job) {
-        var given = job.spec().command();
-        if (job.behavior().start() == Behavior.Start.DOWNLOADS_URL) {
-            return UrlCommand.resolve(given);
-        }
-        return given.shell() && SandboxCommand.entersSandbox(job.spec())
-                ? TaskCommand.ofShell(SandboxCommand.inSandbox(job.spec(), given.line()))
-                : given;
-    }
-
-    private static String value(FormatVariable variable, Run run) {
-        return switch (variable) {
-            case MOORAGE_RUN_TIME -> Long.toString(run.due().toEpochMilli());
-            case MOORAGE_JOB -> run.job().value();
-            case MOORAGE_INDEX -> "0";
-            case MOORAGE_COUNT, PYTHONUNBUFFERED -> "1";
-            case MOORAGE_TRY -> Integer.toString(run.attempt() + 1);
-            case MOORAGE_TASK_ID -> run.taskId().value();
-        };
-    }
-
-    /** The variables that Chronos gave each task, and those of the format. */
+    /** The variables that Chronos gave each task. */
     private static SortedMap<String, String> environment(JobDefinition job, Run run) {
-        var environment = new TreeMap<String, String>();
-        var sizes = job.spec().sizes();
-        for (var variable : RunVariable.values()) {
-            Optional<?> value = switch (variable) {
-                case LOWER_CASE_TASK_ID, MESOS_TASK_ID ->
-                    Optional.of(run.taskId().value());
-                case CHRONOS_JOB_NAME -> Optional.of(job.name().value());
-                case CHRONOS_JOB_OWNER -> Optional.of(job.labels().owner());
-                case CHRONOS_JOB_RUN_TIME -> Optional.of(run.due().toEpochMilli());
-                case CHRONOS_JOB_RUN_ATTEMPT -> Optional.of(run.attempt());
-                case CHRONOS_RESOURCE_CPU -> Optional.of(sizes.cpus());
-                case CHRONOS_RESOURCE_MEM -> Optional.of(sizes.mem());
-                case CHRONOS_RESOURCE_DISK -> Optional.of(sizes.disk());
-                case MOORAGE_ROOT_RUN_TIME -> run.origin().rootTime().map(Instant::toEpochMilli);
-            };
-            value.ifPresent(set -> environment.put(variable.key(), set.toString()));
-        }
-        if (job.behavior().jobVariables()) {
-            Stream.of(FormatVariable.values())
-                    .forEach(variable -> environment.put(variable.name(), value(variable, run)));
-        }
+        var environment = RunVariable.ofJob(job, run.due());
+        environment.put(RunVariable.LOWER_CASE_TASK_ID.key(), run.taskId().value());
+        environment.put(RunVariable.MESOS_TASK_ID.key(), run.taskId().value());
+        environment.put(RunVariable.CHRONOS_JOB_RUN_ATTEMPT.key(), Integer.toString(run.attempt()));
+        run.origin()
+                .rootTime()
+                .ifPresent(at ->
+                        environment.put(RunVariable.MOORAGE_ROOT_RUN_TIME.key(), Long.toString(at.toEpochMilli())));
         return environment;
     }
 }

@@ -23,11 +23,15 @@ import io.moorage.cron.model.RunInput;
 import io.moorage.cron.model.StoredForm;
 import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Values;
+import io.moorage.workload.spec.ImageSettingsFields;
 import io.moorage.workload.state.StoredJson;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Writes and reads the stored records: JSON, each with its version in {@code v}. What cannot be read is thrown as it is. */
 final class StateCodec {
@@ -46,10 +50,12 @@ final class StateCodec {
 
     static ObjectNode write(JobDefinition job) {
         var json = begin(VERSION);
-        json.set("definition", StoredForm.of(job));
+        json.set("definition", ImageSettingsFields.withoutNewFields(StoredForm.of(job)));
         job.batchWork()
                 .ifPresent(work -> work.authorRoles()
                         .forEach(role -> json.withArrayProperty("authorRoles").add(role.value())));
+        job.batchWork().ifPresent(work -> json.put("admitted", work.admitted()));
+        job.spec().options().submitter().ifPresent(name -> json.put("submitter", name));
         return json;
     }
 
@@ -62,14 +68,29 @@ final class StateCodec {
                     .valueStream()
                     .map(role -> new Role(role.asText()))
                     .toList();
-            var job = JobFormatReader.read(values, roles, Instant.EPOCH);
+            var read = JobFormatReader.read(values, roles, Instant.EPOCH);
             values.requireValid();
-            return job.orElseThrow();
+            var job = read.orElseThrow();
+            var spec = job.spec().withSubmitter(json.optional("submitter").map(JsonNode::asText));
+            return json.path("admitted").asBoolean(wasLaunchedHere(job, values))
+                    ? job.withAdmittedWork(spec)
+                    : job.withSpec(spec);
         }
         var read = definition.has("parents")
                 ? JobReader.readDependent(definition)
                 : JobReader.readScheduled(definition, Instant.EPOCH);
         return read.orElseThrow();
+    }
+
+    /** Release 0.5 admitted and launched a single task itself, unless it had one of these settings. */
+    private static boolean wasLaunchedHere(JobDefinition job, Values fields) {
+        return job.batchWork().orElseThrow().isSingleTask()
+                && Stream.of("outputsFrom", "executor").noneMatch(fields::has)
+                && Stream.of("reuse", "partialOutputs").noneMatch(fields::flag)
+                && fields.integer("ports") == 0
+                && Set.of(0, 1).contains(fields.integer("priority"))
+                && fields.json().at("/retries/exitCodes").isEmpty()
+                && fields.json().at("/retries/disrupted").asBoolean();
     }
 
     /** Release 0.5 read a number in quotes as one index. The batch framework would reject the runs of such a job. */

@@ -11,7 +11,8 @@ import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.cron.engine.BatchRuns;
 import io.moorage.cron.model.BatchWork;
-import io.moorage.cron.model.JobName;
+import io.moorage.cron.model.JobDefinition;
+import io.moorage.cron.model.RunInput;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.RejectedException;
@@ -34,16 +35,21 @@ public final class BatchChecks {
     private Optional<Check> wanted = Optional.empty();
     private Optional<Check> passed = Optional.empty();
 
-    private record Check(JobName job, BatchWork work) {}
+    private record Check(JobDefinition job) {
+        BatchWork work() {
+            return job.batchWork().orElseThrow();
+        }
+    }
 
     private record Pending(Requested requested, Check check) {}
 
     /** Rejects the current pass unless the batch framework has just accepted this work. */
-    void require(JobName job, BatchWork work) {
-        var check = Optional.of(new Check(job, work));
-        if (!check.equals(passed)) {
-            wanted = check;
-            throw new RejectedException(503, "Cannot validate the work of '%s' now. Try again.".formatted(job));
+    void require(JobDefinition job) {
+        if (passed.filter(check -> check.job().name().equals(job.name())
+                        && check.job().batchWork().equals(job.batchWork()))
+                .isEmpty()) {
+            wanted = Optional.of(new Check(job));
+            throw new RejectedException(503, "Cannot validate the work of '%s' now. Try again.".formatted(job.name()));
         }
     }
 
@@ -58,8 +64,9 @@ public final class BatchChecks {
         var check = wanted.get();
         var id = PREFIX + turn.entropy().uuid();
         var caller = turn.caller();
-        var sample = check.work()
-                .run(BatchWork.id(check.job(), turn.entropy().hex()), turn.now(), Optional.empty(), Map.of(), Map.of());
+        var runId = BatchWork.id(check.job().name(), turn.entropy().hex());
+        var sample = check.work().run(check.job(), runId, turn.now(), Optional.empty(), 0, RunInput.NONE, Map.of());
+        var roles = check.work().admitted() ? caller.roles() : check.work().authorRoles();
         pending.put(id, new Pending(requested, check));
         turn.io(new IoCall.CallKind(
                 id,
@@ -74,7 +81,7 @@ public final class BatchChecks {
                         Map.of(),
                         Blob.utf8(sample.toString()),
                         new Requester(
-                                caller.principal(), check.work().authorRoles(), LaunchPolicy.NONE, caller.users()))));
+                                caller.principal(), roles, LaunchPolicy.NONE, caller.users()))));
     }
 
     /** Continues the request that waits for this event, if there is one. */
@@ -82,7 +89,7 @@ public final class BatchChecks {
         if (event instanceof IoEvent.HttpFailed failed
                 && pending.remove(failed.id()) instanceof Pending(var requested, var check)) {
             var message = "Cannot schedule '%s', which needs the batch framework. %s"
-                    .formatted(check.job(), failed.message());
+                    .formatted(check.job().name(), failed.message());
             turn.call(new Respond(
                     requested.requestId(),
                     Answer.message(failed.cause() == IoEvent.FailureCause.NOT_ALLOWED ? 422 : 503, message)));

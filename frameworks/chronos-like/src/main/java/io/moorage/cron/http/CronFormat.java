@@ -65,7 +65,10 @@ record CronFormat(CronEngine engine, BatchChecks checks, Duration retryAfter) im
                     "Has no time in the future, so the job would never run. Correct the date. To run a job only by hand, give it a valid schedule and 'suspended: true'.");
             return new Prepared(definition.json(), () -> {});
         }
-        admitted.batchWork().ifPresent(work -> checks.require(admitted.name(), work));
+        // Stored work is exempt from a stricter policy, so that its file can still change the schedule.
+        if (stored.filter(old -> old.definition().hasSameWorkAs(admitted)).isEmpty()) {
+            checks.require(admitted);
+        }
         return new Prepared(
                 describe(preview).definition(),
                 () -> store(turn, admitted),

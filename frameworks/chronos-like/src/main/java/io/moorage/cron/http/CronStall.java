@@ -1,5 +1,6 @@
 package io.moorage.cron.http;
 
+import io.moorage.cron.engine.BatchRuns;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
 import io.moorage.cron.engine.Instance;
@@ -20,7 +21,12 @@ record CronStall(CronEngine engine, Job job, Instant now) {
     private static final int SLOW_RUNS_MIN = 2;
 
     Optional<Observation> find() {
-        return cause().map(cause -> Observation.stalled((cause + " " + runs()).strip(), 0));
+        return engine.batchReports(job).stream()
+                .map(BatchRuns.Report::stall)
+                .filter(cause -> !cause.isEmpty())
+                .findFirst()
+                .or(this::cause)
+                .map(cause -> Observation.stalled((cause + " " + runs()).strip(), 0));
     }
 
     /** Returns what the explanation does not say about a stall, which may be nothing. */

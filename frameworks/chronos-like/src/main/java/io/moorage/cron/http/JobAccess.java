@@ -9,6 +9,7 @@ import io.moorage.api.tenancy.Requester;
 import io.moorage.cron.engine.Commands;
 import io.moorage.cron.engine.CronState;
 import io.moorage.cron.engine.Job;
+import io.moorage.cron.model.BatchWork;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobWriter;
@@ -88,32 +89,38 @@ record JobAccess(CronState state, Requester caller) {
                                 + " To keep a run's files, list them in 'outputs: {paths: [...]}', or use a hostPath.");
     }
 
-    /** Like {@link #admit}. The batch framework admits the tasks of its own work. */
+    /** Like {@link #admit}. The batch framework validates the work, and admits the steps of a workflow in each run. */
     JobDefinition admitInFormat(Turn turn, JobDefinition given) {
         checkNames(given);
-        if (given.batchWork().isPresent()) {
-            var before = state.job(given.name()).map(job -> job.definition().spec());
+        var work = given.batchWork().orElseThrow();
+        var stored = state.job(given.name()).map(Job::definition);
+        var before = stored.map(JobDefinition::spec);
+        boolean namesUser = stored.flatMap(JobDefinition::batchWork)
+                .map(BatchWork::admitted)
+                .orElse(true);
+        // An operator's update of a team's work from release 0.5 would lose the team's user.
+        if (work.isWorkflow() || (!namesUser && !work.authorRoles().equals(caller.roles()))) {
+            var job = given.withSpec(given.spec().withSubmitter(caller.users().submitter()));
             boolean confined =
                     Admission.confinement(caller, given.role(), given.spec(), before) == Confinement.CONFINED;
-            return checkRest(turn, confined ? given.withConfinedWork() : given);
+            return checkRest(turn, confined ? job.withConfinedWork() : job);
         }
-        var stored = state.job(given.name()).map(Job::definition);
-        // A converted job keeps the user with which it was admitted, even if that is none.
-        if (stored.filter(old -> old.batchWork().isEmpty() && task(old).equals(task(given)))
-                .isPresent()) {
-            return checkRest(turn, given);
+        // An unchanged task keeps the user with which it was admitted, even if that is none.
+        if (namesUser
+                && work.isSingleTask()
+                && stored.filter(old -> task(old).equals(task(given))).isPresent()) {
+            var submitter = before.flatMap(spec -> spec.options().submitter());
+            return checkRest(turn, given.withAdmittedWork(given.spec().withSubmitter(submitter)));
         }
-        ParameterProblem.find(given.spec()).ifPresent(problem -> {
-            throw reject(Kind.INVALID, problem.message());
-        });
-        var admission = Admission.of(caller, given.spec(), stored.map(JobDefinition::spec));
+        var admission = Admission.of(caller, given.spec(), before);
         admission.rejection().ifPresent(JobAccess::forbid);
-        return checkRest(turn, given.withSpec(admission.spec()));
+        return checkRest(turn, given.withAdmittedWork(admission.spec()));
     }
 
     private static ObjectNode task(JobDefinition job) {
         var json = JsonText.object();
         TaskFields.write(json, job.spec(), message -> json.put("lost", message));
+        job.batchWork().ifPresent(work -> json.setAll(work.definition().retain("executor")));
         return json.without(List.of("source", "notify"));
     }
 
@@ -177,7 +184,7 @@ record JobAccess(CronState state, Requester caller) {
     void checkRun(JobName name, RunInput input) {
         boolean moreRights = state.job(name)
                 .flatMap(job -> job.definition().batchWork())
-                .filter(work -> !work.authorRoles().equals(caller.roles()))
+                .filter(work -> !work.admitted() && !work.authorRoles().equals(caller.roles()))
                 .isPresent();
         if (caller.confined() && moreRights && !input.equals(RunInput.NONE)) {
             forbid("Cannot pass parameters to '%s': it runs with the rights of another token. Run it without them."

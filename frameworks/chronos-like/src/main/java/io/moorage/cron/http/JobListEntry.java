@@ -1,5 +1,6 @@
 package io.moorage.cron.http;
 
+import io.moorage.cron.engine.BatchRuns;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
 import io.moorage.cron.engine.Job;
@@ -43,6 +44,10 @@ record JobListEntry(CronEngine engine, Job job, Instant now) {
                 .forEach(run -> entry.unreachable(run.agentId(), false));
         if (engine.awaitsOffer(job, now)) {
             entry.waiting(engine.waitingWork(job, now), false);
+        }
+        var reports = engine.batchReports(job);
+        if (running > 0 && reports.size() == running && reports.stream().allMatch(BatchRuns.Report::unschedulable)) {
+            return entry.status(Status.UNSCHEDULABLE, reports.getFirst().message());
         }
         if (running > 0) {
             return entry.status(Status.RUNNING, "");

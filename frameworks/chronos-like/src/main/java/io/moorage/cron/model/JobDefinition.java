@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * What a user wants to have run, with every default filled in.
  *
  * @param labels fields that are kept and shown but decide nothing: owner, ownerName, description, and runAsUser as written
- * @param batchWork the work that the batch framework runs; empty if this framework launches the task
+ * @param batchWork the work that the batch framework runs; empty for a job of Chronos, whose task this framework launches
  */
 public record JobDefinition(
         JobName name,
@@ -109,9 +109,25 @@ public record JobDefinition(
         return new JobDefinition(name, trigger, confined, policy, labels, behavior, batchWork.map(BatchWork::confined));
     }
 
+    /** Returns a copy whose {@link #batchWork} has passed the launch policy with this result. */
+    public JobDefinition withAdmittedWork(TaskSpec admitted) {
+        var named = withSpec(admitted);
+        var job = new JobDefinition(
+                name,
+                trigger,
+                admitted,
+                policy,
+                named.labels,
+                behavior,
+                batchWork.map(work -> work.admittedAs(admitted.user())));
+        return admitted.options().confined() ? job.withConfinedWork() : job;
+    }
+
     /** Returns whether both run the same tasks, whatever their schedules. */
     public boolean hasSameWorkAs(JobDefinition other) {
-        return spec.equals(other.spec) && batchWork().equals(other.batchWork());
+        return batchWork.isPresent()
+                ? batchWork.map(BatchWork::definition).equals(other.batchWork.map(BatchWork::definition))
+                : (other.batchWork.isEmpty() && spec.equals(other.spec));
     }
 
     /** Returns how long an attempt's agent can be unreachable; empty for no limit. */

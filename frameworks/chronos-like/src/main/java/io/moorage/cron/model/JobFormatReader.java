@@ -9,6 +9,7 @@ import io.moorage.framework.model.AttemptFields;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.format.bundled.BundledFields;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.TaskCommand;
 import io.moorage.workload.spec.TaskFields;
@@ -18,15 +19,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads a scheduled job or workflow in the format {@code moorage: 1}. */
 public final class JobFormatReader {
-    private static final Pattern BATCH_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,54}");
-
     private static final Duration START_WITHIN = Duration.ofMinutes(1);
 
     private JobFormatReader() {}
@@ -36,7 +32,7 @@ public final class JobFormatReader {
     }
 
     /**
-     * Returns the job, or empty after reporting errors. The batch framework must validate the tasks of its own work.
+     * Returns the job, or empty after reporting errors. The batch framework must validate its tasks.
      *
      * @param authorRoles see {@link BatchWork}
      * @param now the start of an interval that has none
@@ -51,10 +47,15 @@ public final class JobFormatReader {
         }
         var task = job.objectByName("steps").values().stream().findFirst().orElse(job);
         var attempts = AttemptFields.read(task);
-        var batch = Optional.of(job)
-                .filter(any -> needsBatch(job, attempts))
-                .map(any -> BatchWork.of(job.json(), authorRoles));
-        var spec = batch.isPresent() ? batchSpec(job, task) : ownSpec(job);
+        var spec = spec(job, task);
+        var work = job.json().deepCopy();
+        if (BatchWork.isSingleTask(work)) {
+            // One spelling, so that a file is equal to the record that release 0.5 stored for it.
+            var normal = JsonText.object();
+            TaskFields.write(normal, spec, message -> {});
+            attempts.write(normal);
+            work.setAll(normal);
+        }
         var labels = job.textByName("labels");
         return Optional.of(new JobDefinition(
                         name.orElseThrow(),
@@ -68,8 +69,8 @@ public final class JobFormatReader {
                                 spec.user().orElse(""),
                                 List.of(),
                                 labels),
-                        Behavior.standard(RetryRule.standard(attempts.backoff(), attempts.retryTimedOut())),
-                        batch))
+                        new Behavior(RetryRule.standard(attempts.backoff(), attempts.retryTimedOut()), false),
+                        Optional.of(BatchWork.of(work, authorRoles))))
                 .filter(any -> job.isValid());
     }
 
@@ -104,34 +105,8 @@ public final class JobFormatReader {
         }
     }
 
-    /** This framework runs a single task itself, unless it needs something that only the batch framework has. */
-    private static boolean needsBatch(Values job, AttemptFields attempts) {
-        return Stream.of("steps", "array", "matrix", "tasks", "outputsFrom", "executor", "port", "routes", "health")
-                        .anyMatch(job::has)
-                || Stream.of("gang", "reuse", "partialOutputs").anyMatch(job::flag)
-                || job.integer("ports") > 0
-                || !Set.of(0, 1).contains(job.integer("priority"))
-                || !attempts.exitCodes().isEmpty()
-                || !attempts.retryDisrupted();
-    }
-
-    private static TaskSpec ownSpec(Values job) {
-        var spec = TaskFields.read(job, name -> RunVariable.alwaysSet(name) || FormatVariable.exists(name));
-        if (!job.has("image")
-                && !job.json().path("command").isTextual()
-                && job.texts("command").isEmpty()) {
-            job.invalid("command", "Is required, unless the job has an image.");
-        }
-        return spec;
-    }
-
     /** Returns the specification that stands for the work in lists. That of a workflow is its first step's. */
-    private static TaskSpec batchSpec(Values job, Values task) {
-        if (!BATCH_ID.matcher(job.text("id")).matches()) {
-            job.invalid(
-                    "id",
-                    "Each run is a batch job, so use up to 55 ASCII letters, digits, dashes and underscores, starting with a letter or digit.");
-        }
+    private static TaskSpec spec(Values job, Values task) {
         var spec = TaskFields.read(task, name -> true);
         return job.has("steps")
                 ? spec.withCommand(TaskCommand.ofShell(""))

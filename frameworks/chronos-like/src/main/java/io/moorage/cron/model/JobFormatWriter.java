@@ -12,7 +12,6 @@ import io.moorage.workload.spec.TaskFields;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.spec.UnreachablePolicy;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,14 +24,7 @@ public final class JobFormatWriter {
 
     /** Writes a job that is defined in the format. */
     public static ObjectNode write(JobDefinition job) {
-        var json = job.batchWork()
-                .map(BatchWork::definition)
-                .orElseGet(() -> task(
-                        job,
-                        job.labels().byName(),
-                        job.behavior().retry(),
-                        job.policy().unreachable(),
-                        message -> {}));
+        var json = job.batchWork().orElseThrow().definition();
         TaskFields.writeOwner(json, job.spec());
         job.spec().options().notifications().ifPresent(spec -> NotifyField.write(json, spec));
         return json.set("schedule", schedule(job));
@@ -46,7 +38,7 @@ public final class JobFormatWriter {
      */
     public static ObjectNode convert(JobDefinition job, Duration retryAfter, Consumer<String> lost) {
         var policy = job.policy();
-        var labels = new HashMap<>(Map.of(
+        var labels = new TreeMap<>(Map.of(
                 "owner",
                 job.labels().owner(),
                 "ownerName",
@@ -56,12 +48,29 @@ public final class JobFormatWriter {
         labels.values().removeIf(String::isEmpty);
         boolean retries = policy.retries() > 0;
         var backoff = retries ? Duration.ofSeconds(Math.ceilDiv(retryAfter.toMillis(), 1000)) : Duration.ZERO;
-        var retry =
-                RetryRule.standard(backoff, !retries || policy.completionMax().isEmpty());
+        boolean retriesTimeout = !retries || policy.completionMax().isEmpty();
         var unreachable = new UnreachablePolicy(
                 job.lostAfter(), retries && policy.unreachable().retry());
-        var json =
-                task(job.withSpec(job.spec().withCommand(olderCommand(job.spec()))), labels, retry, unreachable, lost);
+        var json = BundledFields.job().begin(job.name().value());
+        TaskFields.write(json, job.spec().withCommand(olderCommand(job.spec())), lost);
+        new AttemptFields(
+                        policy.completionMax(),
+                        policy.retries(),
+                        new TreeSet<>(),
+                        retriesTimeout,
+                        true,
+                        backoff,
+                        unreachable)
+                .write(json);
+        labels.forEach((name, value) -> json.withObjectProperty("labels").put(name, value));
+        json.put("priority", policy.highPriority() ? 1 : 0);
+
+        Map.of(RunVariable.LOWER_CASE_TASK_ID, "MESOS_TASK_ID", RunVariable.CHRONOS_JOB_RUN_ATTEMPT, "MOORAGE_TRY, which starts at 1")
+                .entrySet()
+                .stream()
+                .filter(variable -> json.toString().contains(variable.getKey().key()))
+                .sorted(Map.Entry.comparingByKey())
+                .forEach(variable -> lost.accept("'%s': use %s.".formatted(variable.getKey().key(), variable.getValue())));
         policy.webhook().ifPresent(any -> lost.accept("'webhook': use 'notify', whose messages differ."));
         if (policy.async()) {
             lost.accept("'async': a run ends when its task exits.");
@@ -80,29 +89,6 @@ public final class JobFormatWriter {
                         && !command.line().isBlank()
                 ? TaskCommand.ofShell("cd \"$OLDPWD\" || exit; " + command.line())
                 : command;
-    }
-
-    private static ObjectNode task(
-            JobDefinition job,
-            Map<String, String> labels,
-            RetryRule retry,
-            UnreachablePolicy unreachable,
-            Consumer<String> lost) {
-        var json = BundledFields.job().begin(job.name().value());
-        var policy = job.policy();
-        TaskFields.write(json, job.spec(), lost);
-        new AttemptFields(
-                        policy.completionMax(),
-                        policy.retries(),
-                        new TreeSet<>(),
-                        retry.timedOut(),
-                        true,
-                        retry.backoff().orElseThrow(),
-                        unreachable)
-                .write(json);
-        new TreeMap<>(labels)
-                .forEach((name, value) -> json.withObjectProperty("labels").put(name, value));
-        return json.put("priority", policy.highPriority() ? 1 : 0);
     }
 
     private static ObjectNode schedule(JobDefinition job) {

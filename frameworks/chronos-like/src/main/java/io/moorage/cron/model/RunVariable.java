@@ -1,5 +1,8 @@
 package io.moorage.cron.model;
 
+import java.time.Instant;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The variables that the task of a run gets. */
@@ -17,6 +20,19 @@ public enum RunVariable {
 
     public String key() {
         return this == LOWER_CASE_TASK_ID ? "mesos_task_id" : name();
+    }
+
+    /** Returns the variables that all attempts of a run share. */
+    public static SortedMap<String, String> ofJob(JobDefinition job, Instant due) {
+        var sizes = job.spec().sizes();
+        var variables = new TreeMap<String, String>();
+        variables.put(CHRONOS_JOB_NAME.key(), job.name().value());
+        variables.put(CHRONOS_JOB_OWNER.key(), job.labels().owner());
+        variables.put(CHRONOS_JOB_RUN_TIME.key(), Long.toString(due.toEpochMilli()));
+        variables.put(CHRONOS_RESOURCE_CPU.key(), String.valueOf(sizes.cpus()));
+        variables.put(CHRONOS_RESOURCE_MEM.key(), String.valueOf(sizes.mem()));
+        variables.put(CHRONOS_RESOURCE_DISK.key(), String.valueOf(sizes.disk()));
+        return variables;
     }
 
     /** Returns whether every run has the variable. A template must give a default for another one. */

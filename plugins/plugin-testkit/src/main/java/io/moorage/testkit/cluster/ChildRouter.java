@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Plays the master's part in operators' calls about their children. */
+/** Plays the master's part in operators' calls about their children, and in calls to hosted kinds. */
 final class ChildRouter {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration COMMAND_TIME = Duration.ofMillis(20);
@@ -59,6 +59,10 @@ final class ChildRouter {
                     child.kind(),
                     child.toRequest(trusted),
                     response -> results.accept(new IoEvent.HttpResponded(child.id(), response)));
+        } else if (call instanceof IoCall.CallKind(var id, var request) && server(request.path()).isPresent()) {
+            var kind = request.path().substring(SchedulerDescription.WORKLOADS_PATH.length() + 1);
+            send(kind, request, response -> results.accept(new IoEvent.HttpResponded(id, response)));
+            return true;
         } else if (call instanceof IoCall.RunInChild run) {
             send(
                     run.kind(),

@@ -258,8 +258,13 @@ public abstract class KindContract {
         return !Set.of("STARTING", "STOPPING").contains(report().path("state").asText());
     }
 
+    /** The tasks of a schedule are those of its latest run. */
     private List<String> runningTasks() {
-        return report().path("tasks")
+        var report = report();
+        var run = report.path("latestRun");
+        var runPath = "%s/%s/%s".formatted(SchedulerDescription.WORKLOADS_PATH, run.path("kind").asText(), run.path("id").asText());
+        return (run.isObject() ? request("GET", runPath, "").json() : report)
+                .path("tasks")
                 .valueStream()
                 .filter(task -> task.path("state").asText().equals("TASK_RUNNING"))
                 .map(task -> task.path("id").asText())

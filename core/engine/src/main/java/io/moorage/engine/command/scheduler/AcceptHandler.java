@@ -75,7 +75,7 @@ final class AcceptHandler {
         var volumes = new VolumeLaunches(view, claims, frameworkId, role, agent.get(), now);
         var use = new OfferUse(
                 view, draft, frameworkId, role, agent.get(), offered, devices, volumes, caller.faults(), now);
-        var authorization = new LaunchAuthorization(view, draft, caller, role, stored.declaration(caller), now);
+        var authorization = new LaunchAuthorization(view, draft, caller, role, stored.declaration(view, caller), now);
         use.apply(
                 authorization.filter(call.operations()),
                 Requester.of(caller.confinedTo(), view.launchPolicy()),

@@ -7,7 +7,9 @@ import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.PolicyExemption;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
+import io.moorage.link.PluginTraits;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +41,29 @@ final class StoredWorkloads {
     }
 
     /** Returns the caller's declaration, or empty if it has not declared its stored workloads. */
-    Optional<Declaration> declaration(SchedulerCallHandler.Caller caller) {
+    Optional<Declaration> declaration(View view, SchedulerCallHandler.Caller caller) {
         return caller.plugin()
-                .map(declarations::get)
-                .filter(declared -> declared.incarnation().equals(caller.incarnation()));
+                .flatMap(plugin -> Optional.ofNullable(declarations.get(plugin))
+                        .filter(declared -> declared.incarnation().equals(caller.incarnation()))
+                        .map(declared -> withRunsOfOthers(view, plugin, declared)));
+    }
+
+    /** Adds the exemptions of the plugins whose runs this one executes. */
+    private Declaration withRunsOfOthers(View view, PluginId plugin, Declaration own) {
+        var all = own.exempt();
+        for (var other : declarations.entrySet()) {
+            if (!other.getValue().exempt().isEmpty()
+                    && view.decided()
+                            .plugin(other.getKey())
+                            .frameworkId()
+                            .flatMap(view::framework)
+                            .flatMap(framework ->
+                                    PluginTraits.ofPlugin(framework.info()).runsIn())
+                            .equals(Optional.of(plugin.value()))) {
+                all = new HashSet<>(all);
+                all.addAll(other.getValue().exempt());
+            }
+        }
+        return new Declaration(own.incarnation(), own.policy(), all);
     }
 }

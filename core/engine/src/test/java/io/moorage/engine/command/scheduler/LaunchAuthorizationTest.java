@@ -3,11 +3,13 @@ package io.moorage.engine.command.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.CommandInfo;
+import io.moorage.api.FrameworkProfile;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.tenancy.HostAccess;
 import io.moorage.api.tenancy.HostGrants;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +88,26 @@ class LaunchAuthorizationTest {
         declare("later");
         assertThat(launches("later")).isTrue();
         assertThat(launches("root")).isFalse();
+    }
+
+    @Test
+    void shouldLendAnExemptionToThePluginThatExecutesTheRuns() {
+        restart(POLICY);
+        declare();
+        var timer = new FakeFramework(scene, "timer").in("blue");
+        timer.subscribe();
+        timer.call(new SchedulerCall.Suppress(Set.of()));
+        timer.call(new SchedulerCall.DeclareStored(HostAccess.of(RED, task("root")).toList()));
+        var info = scene.state().live().framework(timer.id()).orElseThrow().info();
+        var labels = new TreeMap<>(Map.of(PluginLabels.RUNS_IN, plugin.pluginId().value()));
+        assertThat(launches("root")).isFalse();
+
+        timer.call(new SchedulerCall.UpdateFramework(info.with(new FrameworkProfile(info.profile().checkpoint(), labels))));
+        timer.call(new SchedulerCall.Suppress(Set.of()));
+        
+
+        assertThat(launches("root")).isTrue();
+        assertThat(launches("later")).isFalse();
     }
 
     @Test

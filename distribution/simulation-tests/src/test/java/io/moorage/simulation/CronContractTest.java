@@ -1,15 +1,18 @@
-package io.moorage.cron;
+package io.moorage.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.testkit.cluster.SchedulerTest;
 import io.moorage.testkit.cluster.SimulatedCluster;
+import io.moorage.testkit.cluster.WithKinds;
 import io.moorage.testkit.kind.SimulatedKindContract;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 @SchedulerTest(CronSchedulerFactory.class)
+@WithKinds("batch")
 class CronContractTest extends SimulatedKindContract {
     private static final String JOB = "/moorage/v1/workloads/cron/nightly";
 
