@@ -38,7 +38,7 @@ function pythonFact(definition: unknown): Fact {
   return ['Python', texts.length > 0 && [...new Set(texts)].map((text) => <p>{text}</p>)];
 }
 
-/** The summary is the same for every syntax, and the text is as it was written. A part of a workload has only the text. */
+/** The summary is the same for every syntax, and the text is as it was written. */
 export function DefinitionView({ kind, id, facts = [] }: { kind: string; id: string; facts?: Fact[] }) {
   const result = useStored(kind, id, { intervalMillis: 10_000 });
   const clone = (

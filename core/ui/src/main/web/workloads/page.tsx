@@ -71,11 +71,11 @@ function useCommonTabs({ workload: { id, definition, page }, kind: { kind, plugi
     </>
   );
   const usage = page ? [{ id: 'usage', title: 'Usage', render: () => <UsagePlots kind={plugin} workload={id} /> }] : [];
-  const tabs: Tab[] = purpose === 'INFRASTRUCTURE' ? [] : [pastTasksTab(plugin, id), logSearchTab(plugin, id), ...usage];
+  const tabs: Tab[] = purpose === 'INFRASTRUCTURE' || page?.listed === false ? [] : [pastTasksTab(plugin, id), logSearchTab(plugin, id), ...usage];
   tabs.push({ id: 'events', title: 'Events', render: events });
   if (versions && !page?.parent) tabs.push({ id: 'history', title: 'History', render: () => <VersionTable kind={kind} noun={noun} path={path} /> });
   const facts = page?.definitionFacts?.map(({ name, value }): Fact => [name, value]);
-  if (formats.length > 0) tabs.push({ id: 'definition', title: 'Definition', render: () => <DefinitionView kind={kind} id={id} facts={facts} /> });
+  if (formats.length > 0) tabs.push({ id: 'definition', title: 'Definition', render: () => <DefinitionView kind={kind} id={page?.parent?.id ?? id} facts={facts} /> });
   else if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <CodeView label="Current definition" value={definition} /> });
   return tabs;
 }
@@ -154,7 +154,7 @@ function Declared(props: Props & { page: DeclaredPage }) {
   ));
   return (
     <>
-      <Problems {...props} />
+      {page.listed && <Problems {...props} />}
       {cards.length > 1 ? <div class="columns">{cards}</div> : cards}
       {page.addresses && <Addresses {...page.addresses} role={workload.role} />}
       <Tabs label="Workload" tabs={[...own, ...useCommonTabs(props)]} />
@@ -178,7 +178,7 @@ function Controls({ workload, kind: { kind, noun, formats }, path }: Props) {
 }
 
 function Status({ workload: { kind, id, page, paused, scaling, state } }: { workload: WorkloadDetail }) {
-  const row = useRow(kind, page && !page.status ? id : undefined);
+  const row = useRow(kind, page?.listed && !page.status ? id : undefined);
   if (!page) return <StatusBadge status={paused ? 'PAUSED' : scaling ? 'SCALING' : state} />;
   const status = page.status ? (paused ? 'PAUSED' : page.status) : (row?.details.phase ?? row?.status);
   return status ? <StatusBadge status={status} /> : null;

@@ -58,8 +58,6 @@ class ConsoleTourTest extends PageTest {
             "waiting",
             "crashing",
             "job-usage",
-            "stored-past-tasks",
-            "stored-usage",
             "stored-events",
             "step-events",
             "job-events",
@@ -75,7 +73,7 @@ class ConsoleTourTest extends PageTest {
                 "--agents", "2", "--resources", "cpus:8;mem:8192", "--prices", "cpus=0.04,mem=0.005,currency=USD"));
         new SampleWork(up).submit();
         up.api().post("/moorage/v1/workloads/pool", """
-                {"id": "burst", "provider": "local", "max": 1,
+                {"id": "spare", "provider": "local", "max": 1,
                  "types": [{"name": "small", "resources": {"cpus": 0.01, "mem": 1}, "pricePerHour": 0.05}]}""");
     }
 
@@ -141,7 +139,7 @@ class ConsoleTourTest extends PageTest {
         pages.put("stored", "/batches/daily");
         pages.put("step", "/batches/release--test");
         pages.put("engine", "/workloads/engine/training");
-        pages.put("pool", "/pools/burst");
+        pages.put("pool", "/pools/spare");
         pages.put("task", "/tasks/" + frameworkId + "/" + task.path("id").asText());
         pages.put("agent", "/agents/" + task.path("agentId").asText());
         pages.put("role", "/roles/shop");

@@ -81,6 +81,10 @@ record SampleWork(LocalCluster up) {
         up.services().create(json("""
                 {'id':'/shop/mailer','role':'shop','cmd':'echo Cannot reach the mail server >&2; exit 1',
                  'cpus':0.1,'mem':32,'backoffSeconds':2,'backoffFactor':4}"""));
+        up.services().create(json("""
+                {'id':'/shop/db','role':'shop','cmd':'exec sleep 3600','cpus':0.1,'mem':32,
+                 'container':{'volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':8}}]}}"""));
+        awaitDeployed("shop/db");
         awaitDeployed("shop/web");
         up.api().put("/v2/apps/shop/web", json("{'env':{'RELEASE':'1.5','DB_PASSWORD':{'secret':'db'}}}"));
         awaitDeployed("shop/web");

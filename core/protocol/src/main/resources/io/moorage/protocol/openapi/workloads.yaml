@@ -431,8 +431,9 @@ components:
     DeclaredPage:
       description: Experimental. Present with `view=page` if the kind declares a page; the report then lists no tasks. The class `Page` describes the fields.
       type: object
-      required: [summary, buttons, placedActions, notices, reasons, cards, tabs]
+      required: [listed, summary, buttons, placedActions, notices, reasons, cards, tabs]
       properties:
+        listed: {type: boolean, description: 'False for a stored definition, which has no status and no tasks.'}
         summary: {$ref: '#/components/schemas/PageContent'}
         parent: {type: object, required: [title, id], properties: {title: {type: string}, id: {type: string}}}
         status: {type: string}

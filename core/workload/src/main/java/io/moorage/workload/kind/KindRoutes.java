@@ -220,7 +220,7 @@ public final class KindRoutes {
                 200,
                 page.map(own -> withOwner(id, summary.toJson(call.resource()))
                                 .<ObjectNode>without("definition")
-                                .<ObjectNode>set("page", own.toJson()))
+                                .<ObjectNode>set("page", own.toJson().put("listed", !isUnlisted(kind, id))))
                         .orElseGet(() -> report(id, isUnlisted(kind, id) ? summary : find(id))));
     }
 

@@ -31,7 +31,7 @@ public final class Page {
                 .forEach(json::putArray);
     }
 
-    /** Names the workload of the same kind of which this one is a part. A part cannot be removed alone. */
+    /** Names the workload of the same kind of which this one is a part. The page shows that one's definition. */
     public Page partOf(String title, String id) {
         json.putObject("parent").put("title", title).put("id", id);
         return this;
