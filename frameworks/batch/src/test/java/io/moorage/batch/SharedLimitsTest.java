@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 /** The framework at its limit of jobs. Filling it takes seconds, so one test checks all that happens there. */
 @Tag("slow")
 class SharedLimitsTest {
+    private static final String SCHEDULED = ",'env':{'MOORAGE_RUN_TIME':'1'}";
+
     private final BatchHost batch = new BatchHost(1);
 
     @Test
@@ -24,7 +26,7 @@ class SharedLimitsTest {
         batch.runAll();
         submitStepsThatFitNowhere("red", JOBS_MAX - 4);
         batch.world().advance(Duration.ofSeconds(1));
-        batch.submit(job("red", 3, ""));
+        batch.submit(job("red", 3, SCHEDULED));
         batch.world().restart();
 
         assertThat(batch.start()).containsExactly("red-3");
@@ -56,6 +58,15 @@ class SharedLimitsTest {
                         .map(number ->
                                 batch.request("GET", "/red-" + number, "").status()))
                 .containsExactlyInAnyOrder(404, 200, 200);
+
+        // The run of a schedule waits for room, and makes room a minute after its end.
+        batch.submit(job("red", 5, ""));
+        batch.submit(job("red", 6, ""));
+        assertThat(batch.request("POST", "", job("red", 7, SCHEDULED)).status()).isEqualTo(409);
+        batch.live("red-3").forEach(task -> batch.exit(task, 0));
+        batch.world().advance(Duration.ofSeconds(61));
+        batch.submit(job("red", 7, SCHEDULED));
+        assertThat(batch.request("GET", "/red-3", "").status()).isEqualTo(404);
     }
 
     @Test
