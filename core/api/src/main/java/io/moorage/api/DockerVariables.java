@@ -1,12 +1,10 @@
 package io.moorage.api;
 
-/**
- * How a launch tells the Docker runtime the {@code ImageSettings} of a task. Definitions have fields for them.
- */
+/** The command with which a health check asks the Docker runtime for the image's HEALTHCHECK. */
 @Internal
 public final class DockerVariables {
     /**
-     * Not a variable, but the shell command of a health check that stands for the image's HEALTHCHECK. Without one, and on an older
+     * The shell command of a health check that stands for the image's HEALTHCHECK. Without one, and on an older
      * agent, the shell runs it and it succeeds.
      */
     public static final String IMAGE_HEALTHCHECK = ": the HEALTHCHECK of the image";
