@@ -194,18 +194,9 @@ public record KindClient(MasterClient master, String name, String plugin, String
     }
 
     /** Removes a workload and prints the result. */
-    public void remove(Verb verb, String id, boolean purge) {
-        remove(verb, id, purge, false);
-    }
-
     void remove(Verb verb, String id, boolean purge, boolean force) {
         verb.answer(changed(delete(verb, id, "?purge=" + purge + (force ? "&force=true" : "")), "remove", id));
         verb.say("Removed %s.".formatted(reference(id)));
-    }
-
-    /** Removes a workload with its data, once the user has confirmed what the master lists. */
-    public JsonNode purge(Verb verb, String id) {
-        return changed(delete(verb, id, "?purge=true"), "remove", id);
     }
 
     private Answer delete(Verb verb, String id, String query) {
