@@ -147,9 +147,12 @@ class SetupEndToEndTest {
             var client = PinnedCluster.of(List.of(address), join.cluster().fingerprint())
                     .client(Surroundings.ofThisProcess());
             Await.until(
-                    "the restored master leads",
+                    "the restored master accepts the kept token",
                     () -> client.answers()
-                            && client.bearing(kept).get("/moorage/v1/state").ok());
+                                    && client.bearing(kept).get("/moorage/v1/state").ok()
+                            ? ""
+                            : "From the store: %s. Log:%n%s".formatted(fromStore, master.output()),
+                    String::isEmpty);
             assertThat(client.bearing(gone).get("/moorage/v1/state").status()).isEqualTo(401);
             assertThat(ok(first.run("token", "list", "--master=https://" + address))
                             .output())
