@@ -20,6 +20,7 @@ import java.util.Optional;
 public record Change(
         Turn turn, String id, Role role, @Experimental Call call, @Experimental boolean confines) {
     /** Creates a change that adds no confinement. */
+    @Experimental
     public Change(Turn turn, String id, Role role, Call call) {
         this(turn, id, role, call, false);
     }
