@@ -36,8 +36,14 @@ record Description(Verb verb, WorkloadReport report) {
         if (json.has("lifetime") && json.path("definition").has("cpus")) {
             verb.say("  per task: " + TaskResources.of(json.path("definition")).summary());
         }
+        // Behind a quota or an agent, the scheduler's sentences on offers would only mislead.
+        var replaced = json.path("waiting")
+                .valueStream()
+                .filter(any -> causes.blocked())
+                .flatMap(work -> Json.texts(work.path("sentences")).stream())
+                .toList();
         Json.texts(json.path("notes")).stream()
-                .filter(note -> !causes.covers(note))
+                .filter(note -> !causes.covers(note) && replaced.stream().noneMatch(note::endsWith))
                 .forEach(note -> verb.say("  " + note));
         if (json.has("summary")) {
             // The first reason repeats the summary.
