@@ -28,7 +28,8 @@ public record TaskSettings(
     public static final TaskSettings NONE = of(ImageSettings.NONE, false);
 
     public static TaskSettings of(ImageSettings image, boolean confined) {
-        return new TaskSettings(image, Optional.empty(), Optional.empty(), false, Optional.empty(), confined, Optional.empty());
+        return new TaskSettings(
+                image, Optional.empty(), Optional.empty(), false, Optional.empty(), confined, Optional.empty());
     }
 
     /** Returns the field of a task, or {@link #NONE}. Agents use {@code ContainerConfig.settings} instead. */
@@ -41,11 +42,13 @@ public record TaskSettings(
     }
 
     public TaskSettings withImageResolution(ImageResolution other) {
-        return new TaskSettings(image, Optional.of(other), keptData, killsLeftovers, shutdownGrace, confined, routedPort);
+        return new TaskSettings(
+                image, Optional.of(other), keptData, killsLeftovers, shutdownGrace, confined, routedPort);
     }
 
     public TaskSettings withKeptData(KeptDataRequest other) {
-        return new TaskSettings(image, imageResolution, Optional.of(other), killsLeftovers, shutdownGrace, confined, routedPort);
+        return new TaskSettings(
+                image, imageResolution, Optional.of(other), killsLeftovers, shutdownGrace, confined, routedPort);
     }
 
     public TaskSettings withRoutedPort(Optional<Integer> port) {

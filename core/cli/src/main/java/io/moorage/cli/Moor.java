@@ -160,8 +160,7 @@ public final class Moor {
 
     /** Returns whether the first word may be a kind of workload. */
     private static boolean namesKind(String... args) {
-        return VERBS.containsKey(args[0])
-                ? PoolVerb.leavesToKind(args) : args[0].matches("[a-z][a-z0-9-]*");
+        return VERBS.containsKey(args[0]) ? PoolVerb.leavesToKind(args) : args[0].matches("[a-z][a-z0-9-]*");
     }
 
     private static FailedException unknownCommand(String name) {

@@ -50,9 +50,7 @@ class BatchVerbsTest {
     }
 
     private static String report(String state, int live, int succeeded, int failed) {
-        var result = failed == 0
-                ? "\"summary\":\"sweep finished: 4 tasks succeeded.\""
-                : """
+        var result = failed == 0 ? "\"summary\":\"sweep finished: 4 tasks succeeded.\"" : """
                   "summary":"1 of 4 tasks in 'sweep' failed.","cause":"Task 3 exited with code 7.","remedy":"moor batch retry sweep"
                   """;
         return """
@@ -124,7 +122,8 @@ class BatchVerbsTest {
         var result = terminal.run("run", file(DEFINITION), "--timeout", "0");
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("Timed out waiting for 'batch:sweep'", "2 of 4 done", "moor rm batch:sweep");
+        assertThat(result.errors())
+                .contains("Timed out waiting for 'batch:sweep'", "2 of 4 done", "moor rm batch:sweep");
     }
 
     @Test
@@ -162,9 +161,7 @@ class BatchVerbsTest {
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors())
                 .contains(
-                        "The tasks of 'sweep' cannot be placed on any agent.",
-                        "needs 64 cpus",
-                        "moor rm batch:sweep");
+                        "The tasks of 'sweep' cannot be placed on any agent.", "needs 64 cpus", "moor rm batch:sweep");
     }
 
     @Test
@@ -214,8 +211,14 @@ class BatchVerbsTest {
                 sweep   2/4
                 """);
         assertThat(ps.output()).contains("APP ", "\n\nBATCH ");
-        master.answer("GET " + KIND + "/sweep?view=output&command=describe", 200, "{\"output\":%s}".formatted(job("running", 2, 1, 1)))
-                .answer("GET " + KIND + "?view=output&command=ps", 200, "{\"output\":{\"jobs\":[%s]}}".formatted(job("running", 2, 1, 1)));
+        master.answer(
+                        "GET " + KIND + "/sweep?view=output&command=describe",
+                        200,
+                        "{\"output\":%s}".formatted(job("running", 2, 1, 1)))
+                .answer(
+                        "GET " + KIND + "?view=output&command=ps",
+                        200,
+                        "{\"output\":{\"jobs\":[%s]}}".formatted(job("running", 2, 1, 1)));
         var json = terminal.run("batch", "status", "sweep", "-o", "json").json();
         assertThat(json.path("live").asInt()).isEqualTo(2);
         assertThat(json.at("/definition/concurrency").asInt()).isEqualTo(2);

@@ -265,8 +265,14 @@ class ChangingVerbsTest {
     void shouldScaleRestartKillAndRemove() {
         // given
         master.answer("POST " + WEB, 200, "{}")
-                .answer("POST " + WEB + "?action=restart&force=false&confirm=false", 200, "{\"message\":\"Restarting /web.\"}")
-                .answer("GET " + WEB + "?view=actions", 200, "{\"actions\":[{\"name\":\"restart\"},{\"name\":\"kill\"}]}")
+                .answer(
+                        "POST " + WEB + "?action=restart&force=false&confirm=false",
+                        200,
+                        "{\"message\":\"Restarting /web.\"}")
+                .answer(
+                        "GET " + WEB + "?view=actions",
+                        200,
+                        "{\"actions\":[{\"name\":\"restart\"},{\"name\":\"kill\"}]}")
                 .answer("DELETE " + WEB, 200, "{}");
 
         // when

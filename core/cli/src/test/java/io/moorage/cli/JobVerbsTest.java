@@ -82,8 +82,7 @@ class JobVerbsTest {
 
         // then
         assertThat(list.output()).containsPattern("nightly +failure");
-        assertThat(one.output())
-                .contains("Its next slot is soon.", "Next: 2026-11-23T01:30:00.000Z");
+        assertThat(one.output()).contains("Its next slot is soon.", "Next: 2026-11-23T01:30:00.000Z");
         master.answer("GET " + KIND + "/nightly?view=output&command=describe", 200, """
                 {"output":{"name":"nightly","moorage.explain":{"nextSlots":["2026-11-23T01:30:00.000Z"]}}}""");
         var json = terminal.run("jobs", "nightly", "-o", "json").json();
@@ -174,7 +173,8 @@ class JobVerbsTest {
         assertThat(terminal.run("describe", "watch-1").output()).contains("watch-1: running", "fw-9", "agent       S1");
         assertThat(terminal.run("kill", "watch-1").errors())
                 .contains("can only be killed by that framework's scheduler");
-        assertThat(terminal.run("scale", "watch-1", "2").errors()).contains("Expected a workload, but found task watch-1");
+        assertThat(terminal.run("scale", "watch-1", "2").errors())
+                .contains("Expected a workload, but found task watch-1");
     }
 
     @Test

@@ -46,7 +46,8 @@ class NodePoolVerbsTest {
                 .containsPattern("burst +eng/web +1.500 +0.0750")
                 .containsPattern("burst +\\(unused\\) +0.500 +0.0250")
                 .containsPattern("TOTAL .* 4.000 +0.2000");
-        assertThat(master.requests()).anyMatch(line -> line.matches(COSTS + "\\?view=costs&from=2026-01-01T.*&to=2026-01-02T.*"));
+        assertThat(master.requests())
+                .anyMatch(line -> line.matches(COSTS + "\\?view=costs&from=2026-01-01T.*&to=2026-01-02T.*"));
         assertThat(terminal.run("usage", "--role", "eng", "--json").json().path("machines"))
                 .map(row -> row.path("role").asText())
                 .containsExactly("eng/web");
@@ -132,7 +133,7 @@ class NodePoolVerbsTest {
                 {"kind":"pool","id":"burst","role":"*","state":"READY","message":"Machines: 1 starting."}""");
         master.answer("GET /moorage/v1/explain/workloads/pool/burst", 200, """
                 {"causes":[{"type":"status","message":"Machines: 1 busy.","fix":""}]}""");
-        
+
         assertThat(terminal.run("describe", "pool:burst").output())
                 .contains("1 busy")
                 .doesNotContain("1 starting");

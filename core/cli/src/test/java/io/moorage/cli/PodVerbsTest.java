@@ -117,6 +117,8 @@ class PodVerbsTest {
                 .answer(
                         "GET " + KINDS + "/pod/web",
                         200,
-                        "{'id':'/web','state':'ready','rollout':%s}".formatted(rollout).replace('\'', '"'));
+                        "{'id':'/web','state':'ready','rollout':%s}"
+                                .formatted(rollout)
+                                .replace('\'', '"'));
     }
 }

@@ -123,9 +123,11 @@ class ReadingVerbsTest {
     @Test
     void shouldAnswerProgramsWithWhatTheMasterSaid() throws IOException {
         // when
-        master.answer(FakeMaster.SERVICES + "?view=output&command=ps", 200, "{\"output\":%s}".formatted(FakeMaster.recorded("apps.json")));
         master.answer(
-                FakeMaster.SERVICES + "/web?view=output&command=describe", 200, """
+                FakeMaster.SERVICES + "?view=output&command=ps",
+                200,
+                "{\"output\":%s}".formatted(FakeMaster.recorded("apps.json")));
+        master.answer(FakeMaster.SERVICES + "/web?view=output&command=describe", 200, """
                 {"output":{"app":{"id":"/web"},"state":"running"}}""");
         var apps = terminal.run("ps", "-o", "json").json();
         var app = terminal.run("describe", "/web", "--output", "json").json();

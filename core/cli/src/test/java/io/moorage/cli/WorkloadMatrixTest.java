@@ -65,7 +65,11 @@ class WorkloadMatrixTest {
             var path = KINDS + "/" + kind + (id.startsWith("/") ? "" : "/") + id;
             master.answerNow("GET " + path, 200, """
                     {"id":"%s","state":"READY","components":[{"name":"main","ready":1,"desired":1,"scalable":%b}],
-                     "status":{},%s"tasks":[{"id":"%s-1","agentId":"a","host":"h","state":"TASK_RUNNING"}]}""".formatted(id, !kind.matches("cron|batch"), kind.matches("cron|batch") ? "\"lifetime\":\"finite\"," : rollout(kind), kind))
+                     "status":{},%s"tasks":[{"id":"%s-1","agentId":"a","host":"h","state":"TASK_RUNNING"}]}""".formatted(
+                                    id,
+                                    !kind.matches("cron|batch"),
+                                    kind.matches("cron|batch") ? "\"lifetime\":\"finite\"," : rollout(kind),
+                                    kind))
                     .answer("POST " + path, 200, "{\"component\":\"main\"}")
                     .answer("GET " + path + "?view=actions", 200, actions(kind))
                     .answer(
@@ -108,8 +112,7 @@ class WorkloadMatrixTest {
                 var kind = rows.getFirst().get(column);
                 var expected = row.get(column);
                 cells.add(Arguments.of(row.getFirst().replace("ID", IDS.get(kind)), kind, expected));
-                cells.add(Arguments.of(
-                        row.getFirst().replace("ID", kind + ":" + IDS.get(kind)), kind, expected));
+                cells.add(Arguments.of(row.getFirst().replace("ID", kind + ":" + IDS.get(kind)), kind, expected));
             }
         }
         return cells.build();

@@ -229,7 +229,10 @@ class UpEndToEndTest {
 
     private void awaitReplacement(String before) throws Exception {
         Await.until("the task is replaced", this::tasks, ids -> !ids.contains(before));
-        Await.until("it runs", () -> terminal.run("describe", "sleeper").output(), text -> text.contains("running, 1 of 1"));
+        Await.until(
+                "it runs",
+                () -> terminal.run("describe", "sleeper").output(),
+                text -> text.contains("running, 1 of 1"));
     }
 
     /** Of this test alone: the same may run elsewhere on this host. */

@@ -48,7 +48,10 @@ class OneModelTest {
         var question = Pattern.compile(
                 QUESTION + "|\\b(OlderKind|OlderRejections)\\b|notation\\(\\)\\s*(==|!=|instanceof|\\.equals)");
 
-        assertThat(find("core/cli", question, Pattern.compile("(importers|convert)/.*|SkippedFiles|DefinitionVariables")))
+        assertThat(find(
+                        "core/cli",
+                        question,
+                        Pattern.compile("(importers|convert)/.*|SkippedFiles|DefinitionVariables")))
                 .as("Add a trait or link to Definition, and let each reader set it.")
                 .isEmpty();
     }

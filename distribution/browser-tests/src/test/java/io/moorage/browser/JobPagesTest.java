@@ -66,7 +66,10 @@ class JobPagesTest extends DetailPageTest {
         submit("Cancel runs", "Cancel all runs");
 
         assertThat(row("running")).hasCount(0);
-        assertThat(up.api().get("/v1/scheduler/job/slow?embed=moorage.explain").at("/moorage.explain/history").findValuesAsText("outcome"))
+        assertThat(up.api()
+                        .get("/v1/scheduler/job/slow?embed=moorage.explain")
+                        .at("/moorage.explain/history")
+                        .findValuesAsText("outcome"))
                 .containsExactly("KILLED", "KILLED");
     }
 

@@ -88,7 +88,8 @@ class StackPagesTest extends DetailPageTest {
         screenshot("pod-containers");
         tab("Definition").click();
         assertThat(region("app: a")).containsText("not a template");
-        assertThat(region("Summary")).containsText(Pattern.compile("Container prepare.*init.*Container agent.*sidecar"));
+        assertThat(region("Summary"))
+                .containsText(Pattern.compile("Container prepare.*init.*Container agent.*sidecar"));
     }
 
     @Test

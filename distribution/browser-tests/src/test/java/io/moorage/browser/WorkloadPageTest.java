@@ -125,9 +125,11 @@ class WorkloadPageTest extends DetailPageTest {
     @Test
     void shouldDismissOrOverrideTheRejectionOfAChangeDuringADeployment() throws IOException {
         engine("stuck", "'part':{'scalable':true,'count':1}");
-        page.route("**/workloads/engine/stuck?force=false", route -> route.fulfill(new Route.FulfillOptions()
-                .setStatus(409)
-                .setBody(json("{'message':'A deployment is in progress.'}"))));
+        page.route(
+                "**/workloads/engine/stuck?force=false",
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setStatus(409)
+                        .setBody(json("{'message':'A deployment is in progress.'}"))));
         visit("/workloads/engine/stuck");
         var toast = page.getByTestId("outcome");
         page.getByLabel("Count of part").fill("3");

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("python")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RoutesOfAllKindsEndToEndTest {
-    private static final String SERVER = "mkdir -p www && cd www && echo %s >index.html && exec python3 -m http.server %s";
+    private static final String SERVER =
+            "mkdir -p www && cd www && echo %s >index.html && exec python3 -m http.server %s";
 
     private final LocalCluster cluster = new LocalCluster("marathon-like", "batch", "engines");
     private final int port = Ports.free();
@@ -57,7 +58,8 @@ class RoutesOfAllKindsEndToEndTest {
         awaitPage("own.localhost", "job");
 
         assertThat(get("nb.localhost")).endsWith("service\n");
-        assertThat(moor("describe", "notebook")).contains("http://own.localhost:" + port, "belongs to port 0 of '/web'");
+        assertThat(moor("describe", "notebook"))
+                .contains("http://own.localhost:" + port, "belongs to port 0 of '/web'");
 
         remove("service/web");
         awaitPage("nb.localhost", "job");
@@ -88,8 +90,9 @@ class RoutesOfAllKindsEndToEndTest {
             moor("plugin", "install", "--data", cluster.data().toString(), zip.toString());
         }
         cluster.await("the kind is served", () -> cluster.api().has("/moorage/v1/workloads/crew"));
-        run("{moorage: 1, kind: crew, id: demo, head: '%s', worker: sleep 1000, port: 80, routes: crew.localhost, idle: 5s}"
-                .formatted(SERVER.formatted("crew", "$PORT")));
+        run(
+                "{moorage: 1, kind: crew, id: demo, head: '%s', worker: sleep 1000, port: 80, routes: crew.localhost, idle: 5s}"
+                        .formatted(SERVER.formatted("crew", "$PORT")));
         cluster.await("the crew sleeps", () -> {
             var report = cluster.api().require("/moorage/v1/workloads/crew/demo");
             return report.has("asleep") && report.path("tasks").isEmpty();
@@ -99,7 +102,9 @@ class RoutesOfAllKindsEndToEndTest {
     }
 
     private void run(String yaml) throws IOException {
-        moor("run", Files.writeString(cluster.home().resolve("workload.yaml"), yaml).toString());
+        moor(
+                "run",
+                Files.writeString(cluster.home().resolve("workload.yaml"), yaml).toString());
     }
 
     private String moor(String... arguments) throws IOException {
@@ -124,7 +129,8 @@ class RoutesOfAllKindsEndToEndTest {
     }
 
     private void awaitPage(String host, String text) {
-        cluster.await("'%s' is served at %s".formatted(text, host), () -> get(host).endsWith(text + "\n"));
+        cluster.await(
+                "'%s' is served at %s".formatted(text, host), () -> get(host).endsWith(text + "\n"));
     }
 
     private String get(String host) {

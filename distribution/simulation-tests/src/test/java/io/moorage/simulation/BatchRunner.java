@@ -28,8 +28,8 @@ final class BatchRunner {
                 .collect(Collectors.joining("&"));
         var caller = request.caller();
         boolean admitted = request.headers().containsKey(IoCall.CallKind.ADMITTED_HEADER);
-        batch.actAs(
-                new Requester(caller.principal(), caller.roles(), admitted ? LaunchPolicy.NONE : policy, caller.users()));
+        batch.actAs(new Requester(
+                caller.principal(), caller.roles(), admitted ? LaunchPolicy.NONE : policy, caller.users()));
         var response = batch.requestExactly(
                 request.method(), request.path() + "?" + query, request.body().toUtf8());
         batch.actAs(Requester.UNRESTRICTED);

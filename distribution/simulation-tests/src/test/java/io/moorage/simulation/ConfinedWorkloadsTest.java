@@ -157,7 +157,10 @@ class ConfinedWorkloadsTest {
         runner.settle(5);
         return String.join(
                 ", ",
-                runner.live().stream().map(task -> describe(task.info())).sorted().toList());
+                runner.live().stream()
+                        .map(task -> describe(task.info()))
+                        .sorted()
+                        .toList());
     }
 
     private static String describe(TaskInfo task) {

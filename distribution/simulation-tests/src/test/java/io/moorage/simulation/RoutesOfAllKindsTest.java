@@ -42,7 +42,9 @@ class RoutesOfAllKindsTest {
     /** An operator whose routes lead to its child. */
     public static final class Sites extends Operator<Sites.Site, Sites.Status> {
         /** A definition. */
-        public record Site(@FieldInfo("The page.") String text, @FieldInfo("The routes.") List<String> routes) {}
+        public record Site(
+                @FieldInfo("The page.") String text,
+                @FieldInfo("The routes.") List<String> routes) {}
 
         /** A status. */
         public record Status(int ready) {}
@@ -76,14 +78,19 @@ class RoutesOfAllKindsTest {
         cluster.advance(Duration.ofSeconds(1));
 
         var port = entry(kind, "a").at("/ports/0");
-        assertThat(port.at("/routes/0/host").asText() + port.at("/routes/0/path").asText())
+        assertThat(port.at("/routes/0/host").asText()
+                        + port.at("/routes/0/path").asText())
                 .isEqualTo("a.example.org/app");
         assertThat(port.path("backends")).hasSize(1);
         assertThat(cluster.tasks())
-                .anyMatch(task ->
-                        port.at("/backends/0/port").asText().equals(task.info().command().environment().get("PORT")));
+                .anyMatch(task -> port.at("/backends/0/port")
+                        .asText()
+                        .equals(task.info().command().environment().get("PORT")));
         assertThat(cluster.get("/v2/discovery?view=ingress").body()).contains("a.example.org");
-        assertThat(cluster.get("/v2/discovery/automatic-hosts").json().at("/hosts/a.example.org/0/kind").asText())
+        assertThat(cluster.get("/v2/discovery/automatic-hosts")
+                        .json()
+                        .at("/hosts/a.example.org/0/kind")
+                        .asText())
                 .isEqualTo(path(kind));
         assertThat(report(kind, "a").path("endpoints").findValuesAsText("address"))
                 .contains("http://a.example.org:8000/app");
@@ -117,7 +124,8 @@ class RoutesOfAllKindsTest {
         assertThat(paths(second, "a")).containsExactly("/own");
         assertThat(entry(first, "z").at("/ports/0/hosts/0").asText()).isEqualTo("example.org");
         assertThat(report(second, "a").path("notes").toString())
-                .contains("No requests arrive for 'example.org'", first.equals("service") ? "'/z'" : path(first) + ":z");
+                .contains(
+                        "No requests arrive for 'example.org'", first.equals("service") ? "'/z'" : path(first) + ":z");
 
         assertThat(report(second, "a").path("message").asText()).contains("No requests arrive");
 
@@ -143,7 +151,9 @@ class RoutesOfAllKindsTest {
         run("service", "web", "'role': 'shop', 'routes': ['shop.example.org']");
         run("job", "thief", "'role': 'blog', 'routes': ['shop.example.org/login', 'blog.example.org']");
 
-        assertThat(entry("job", "thief").at("/ports/0/hosts")).map(JsonNode::asText).containsExactly("blog.example.org");
+        assertThat(entry("job", "thief").at("/ports/0/hosts"))
+                .map(JsonNode::asText)
+                .containsExactly("blog.example.org");
         assertThat(entry("job", "thief").toString()).doesNotContain("shop");
         assertThat(report("job", "thief").path("notes").toString())
                 .contains("in use in another role")
@@ -184,13 +194,17 @@ class RoutesOfAllKindsTest {
     @Test
     void shouldRejectAPortThatAJobCannotHave() {
         assertThat(put("job", "a", "'array': 3").body()).contains("one task, or a gang");
-        assertThat(put("job", "a", "'routes': ['*.example.org']").body()).contains("without a scheme, port or wildcard");
+        assertThat(put("job", "a", "'routes': ['*.example.org']").body())
+                .contains("without a scheme, port or wildcard");
         assertThat(put("job", "a", "'idle': '1m'").status()).isEqualTo(422);
     }
 
     @Test
     void shouldLeadToTheFirstMemberOfAGangAtTheContainersOwnPort() {
-        run("job", "a", "'array': 2, 'gang': true, 'ports': 1, 'image': 'notebook', 'network': 'own', 'routes': ['example.org']");
+        run(
+                "job",
+                "a",
+                "'array': 2, 'gang': true, 'ports': 1, 'image': 'notebook', 'network': 'own', 'routes': ['example.org']");
 
         var backends = entry("job", "a").at("/ports/0/backends");
         var first = cluster.tasks().stream()
@@ -231,7 +245,8 @@ class RoutesOfAllKindsTest {
     }
 
     private SimulatedResponse put(String kind, String id, String fields) {
-        var definition = "{'moorage': 1, 'kind': '%s', 'id': '%s', %s, %s}".formatted(kind, id, FIELDS.get(kind), fields);
+        var definition =
+                "{'moorage': 1, 'kind': '%s', 'id': '%s', %s, %s}".formatted(kind, id, FIELDS.get(kind), fields);
         return cluster.put("/moorage/v1/workloads/" + path(kind), definition.replace('\'', '"'));
     }
 
@@ -248,7 +263,8 @@ class RoutesOfAllKindsTest {
     }
 
     private JsonNode report(String kind, String id) {
-        return cluster.get("/moorage/v1/workloads/%s/%s".formatted(path(kind), id)).json();
+        return cluster.get("/moorage/v1/workloads/%s/%s".formatted(path(kind), id))
+                .json();
     }
 
     private JsonNode entry(String kind, String id) {

@@ -64,7 +64,8 @@ class ScheduledWorkTest {
             if (request.query().containsKey("revision")) {
                 submissions.add(request);
             }
-            return Optional.of(BatchRunner.send(batch, request, LaunchPolicy.NONE)).filter(any -> !losesResponses);
+            return Optional.of(BatchRunner.send(batch, request, LaunchPolicy.NONE))
+                    .filter(any -> !losesResponses);
         });
     }
 
@@ -135,7 +136,8 @@ class ScheduledWorkTest {
         assertThat(after(70)).hasSize(1);
         assertThat(batch.routes().values())
                 .singleElement()
-                .satisfies(run -> assertThat(run.ports().getFirst().routes().getFirst().host())
+                .satisfies(run -> assertThat(
+                                run.ports().getFirst().routes().getFirst().host())
                         .isEqualTo("report.example.org"));
         finish(TaskState.TASK_FINISHED);
         after(5);
@@ -365,7 +367,8 @@ class ScheduledWorkTest {
             'image':'i'                      | a,b
             """)
     void shouldRunEverySingleTaskAsABatchJobWithItsArgumentsAndVariables(String fields, String expected) {
-        batch.addAgent("b2", Resources.of(1, 1024, 1024).with(Resources.PORTS, Value.Ranges.of(31_000, 31_009)), Map.of());
+        batch.addAgent(
+                "b2", Resources.of(1, 1024, 1024).with(Resources.PORTS, Value.Ranges.of(31_000, 31_009)), Map.of());
         cron.addAgent("c1", 1);
         cron.actAs(TEAM);
         apply("'id':'_a.b','kind':'job','schedule':'0 12 * * *'," + fields);
@@ -455,8 +458,9 @@ class ScheduledWorkTest {
         }
         cron.grantNotifications("https://hooks.example");
         for (var name : List.of("missing", "orders")) {
-            apply("'id':'%1$s','kind':'job','command':'x','notify':'https://hooks.example/a','schedule':'R/2026-01-01T00:00:01Z/P1D','volumes':{'data':{'name':'%1$s'}}"
-                    .formatted(name));
+            apply(
+                    "'id':'%1$s','kind':'job','command':'x','notify':'https://hooks.example/a','schedule':'R/2026-01-01T00:00:01Z/P1D','volumes':{'data':{'name':'%1$s'}}"
+                            .formatted(name));
         }
         cron.restart();
 
@@ -466,7 +470,10 @@ class ScheduledWorkTest {
 
         cron.volumes().report("orders", "RECOVERED", "One hour old.");
         after(4);
-        assertThat(cron.io().receiveNotifications(200)).singleElement().asString().contains("One hour old.");
+        assertThat(cron.io().receiveNotifications(200))
+                .singleElement()
+                .asString()
+                .contains("One hour old.");
     }
 
     @Test

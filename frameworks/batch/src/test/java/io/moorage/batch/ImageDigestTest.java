@@ -40,8 +40,7 @@ class ImageDigestTest {
         host.world().update(first.taskId(), TaskState.TASK_FINISHED);
 
         // then
-        assertThat(TaskSettings.of(first).imageResolution().isPresent())
-                .isEqualTo(pinned);
+        assertThat(TaskSettings.of(first).imageResolution().isPresent()).isEqualTo(pinned);
         assertThat(launch().container().orElseThrow().image()).isEqualTo(pinned ? "app:1@" + DIGEST : "app:1");
     }
 

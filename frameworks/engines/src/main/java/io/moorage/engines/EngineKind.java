@@ -98,7 +98,9 @@ record EngineKind(
     @Override
     public Optional<Workload> find(Turn turn, String id) {
         return clusters.find(id)
-                .map(cluster -> new ClusterReport(clusters, controller, cluster, turn.now()).build().ownsVolumes())
+                .map(cluster -> new ClusterReport(clusters, controller, cluster, turn.now())
+                        .build()
+                        .ownsVolumes())
                 .map(report ->
                         clusters.isPaused(id) ? report.paused().note("Paused. " + EngineActions.PAUSED) : report);
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
-import io.moorage.api.StartReport;
 import io.moorage.api.ImageResolution;
+import io.moorage.api.StartReport;
 import io.moorage.testkit.SimTask;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -87,7 +87,11 @@ final class ServiceScheduler extends BundledScheduler implements OwnerAware {
         leaderUrl = Optional.ofNullable(start.config().get("leader_url"));
         requestScaler = new RequestScaler(engine, requests);
         discovery = new Discovery(
-                engine, requestScaler, proxies, otherRoutes, start.config().containsKey(IoCall.AwaitWithdrawal.CONFIG_KEY));
+                engine,
+                requestScaler,
+                proxies,
+                otherRoutes,
+                start.config().containsKey(IoCall.AwaitWithdrawal.CONFIG_KEY));
         addresses = new AddressPublisher(
                 engine.state(), Optional.ofNullable(start.config().get("master_region")), discovery);
         autoscaler = new Autoscaler(engine, decisions);

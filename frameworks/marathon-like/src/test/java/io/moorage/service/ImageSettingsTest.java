@@ -66,7 +66,10 @@ class ImageSettingsTest extends FormatScenario {
         start(FIELDS);
 
         assertThat(host.committed().get("app:/web").toUtf8())
-                .contains(SettingVariables.INTERNAL_NETWORK, "db=/shop/db,kv=/shop/redis", DockerVariables.IMAGE_HEALTHCHECK)
+                .contains(
+                        SettingVariables.INTERNAL_NETWORK,
+                        "db=/shop/db,kv=/shop/redis",
+                        DockerVariables.IMAGE_HEALTHCHECK)
                 .doesNotContain("stopSignal", "internal", "createDirectories", "emptyVolumes", "aliases", "fromImage");
     }
 

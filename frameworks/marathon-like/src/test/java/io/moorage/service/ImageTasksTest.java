@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.ImageResolution;
+import io.moorage.api.KeptDataRequest;
 import io.moorage.api.StartReport;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
-import io.moorage.api.ImageResolution;
-import io.moorage.api.KeptDataRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,8 +96,7 @@ class ImageTasksTest extends FormatScenario {
     @Test
     void shouldLeaveAForcedPullAndTheOlderSyntaxAlone() {
         start("'image':{'name':'shop:latest','pull':'always'}");
-        assertThat(TaskSettings.of(tasks().getFirst()).imageResolution())
-                .isEmpty();
+        assertThat(TaskSettings.of(tasks().getFirst()).imageResolution()).isEmpty();
 
         send(
                 "PUT",

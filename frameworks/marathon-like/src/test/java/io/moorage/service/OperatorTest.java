@@ -223,7 +223,10 @@ class OperatorTest {
         run("outer", "", inner);
 
         assertRefused(
-                submit("shop", "'mode': 'take-over',", "{'kind': 'stack', 'id': 'outer', 'children': [%s]}".formatted(inner)),
+                submit(
+                        "shop",
+                        "'mode': 'take-over',",
+                        "{'kind': 'stack', 'id': 'outer', 'children': [%s]}".formatted(inner)),
                 "its child 'stack:inner' may have children too");
         run("shop", "'mode': 'take-over',", inner);
 

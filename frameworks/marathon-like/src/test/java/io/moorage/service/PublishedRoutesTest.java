@@ -26,7 +26,10 @@ class PublishedRoutesTest {
         host.restart();
 
         host.publishRoutes(new RoutesPublished(List.of(), List.of(), Optional.of(List.of(PLUGIN))));
-        assertThat(host.get("/v2/discovery").at("/services/0/ports/0/backends/0/host").asText()).isEqualTo("10.0.0.1");
+        assertThat(host.get("/v2/discovery")
+                        .at("/services/0/ports/0/backends/0/host")
+                        .asText())
+                .isEqualTo("10.0.0.1");
 
         host.publishRoutes(new RoutesPublished(List.of(), List.of(), Optional.of(List.of())));
         assertThat(host.get("/v2/discovery").path("services")).isEmpty();
@@ -57,9 +60,14 @@ class PublishedRoutesTest {
         publish(Role.DEFAULT, settings, SOMEWHERE);
 
         assertThat(host.get("/v2/discovery").at("/services/0/ports")).isEmpty();
-        assertThat(host.get("/v2/discovery?addressLists=true").at("/services/0/ports/0/allowed/0").asText())
+        assertThat(host.get("/v2/discovery?addressLists=true")
+                        .at("/services/0/ports/0/allowed/0")
+                        .asText())
                 .isEqualTo("10.0.0.0/8");
-        assertThat(host.get("/v2/discovery/certificates").at("/certificates/0/secret").asText()).isEqualTo("tls");
+        assertThat(host.get("/v2/discovery/certificates")
+                        .at("/certificates/0/secret")
+                        .asText())
+                .isEqualTo("tls");
         assertThat(host.get("/v2/discovery/automatic-hosts").path("hosts")).isEmpty();
     }
 

@@ -28,7 +28,8 @@ class ServiceReportTest {
                 .contains("\"STATE\":\"running\"", "\"RUNNING\":\"1/1\"", "\"MEMORY\":\"64 MB\"");
         assertThat(report().at("/rollout/stage").asText()).isEqualTo("SETTLED");
         assertThat(report().at("/rollout/result").asText()).isEqualTo("/web is running: 1 of 1 instance.");
-        assertThat(report().path("details").findValuesAsText("text")).contains("serve", "0.25 cpus, 64 MB per instance");
+        assertThat(report().path("details").findValuesAsText("text"))
+                .contains("serve", "0.25 cpus, 64 MB per instance");
         assertThat(host.get(KIND + "?view=tasks").at("/tasks/0/workload").asText())
                 .isEqualTo("/web");
         assertThat(host.get(KIND + "?view=output&command=ps").at("/output/apps"))

@@ -64,7 +64,10 @@ record PoolKind(
                         machine.path("providerId").asText(""),
                         machine.path("pricePerHour").asText(""),
                         machine.path("since").asText(""),
-                        machine.path("keptBy").valueStream().map(JsonNode::asText).collect(Collectors.joining("; "))))
+                        machine.path("keptBy")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .collect(Collectors.joining("; "))))
                 .toList();
         report.table(
                 List.of("MACHINE", "TYPE", "STATE", "AGENT", "PROVIDER ID", "PRICE/H", "REQUESTED", "KEPT BY"), rows);
@@ -75,7 +78,9 @@ record PoolKind(
 
     @Override
     public Optional<ObjectNode> output(Turn turn, String command, String id) {
-        return command.equals("describe") ? Optional.of(JsonText.object().set("machines", machines(id))) : Optional.empty();
+        return command.equals("describe")
+                ? Optional.of(JsonText.object().set("machines", machines(id)))
+                : Optional.empty();
     }
 
     @Override
@@ -90,7 +95,8 @@ record PoolKind(
     private boolean canBeAbandoned(Pool pool) {
         return !pool.active()
                 && (fleet.watch(pool).health().listFailed()
-                        || (fleet.machines(pool).isEmpty() && !fleet.unknown(pool).isEmpty()));
+                        || (fleet.machines(pool).isEmpty()
+                                && !fleet.unknown(pool).isEmpty()));
     }
 
     @Override

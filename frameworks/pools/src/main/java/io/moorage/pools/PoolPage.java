@@ -43,7 +43,8 @@ record PoolPage(Fleet fleet, Pool pool) {
         // A removed pool stays listed while data keeps one of its machines.
         if (pool.active()) {
             page.removal(
-                    "Remove", "Its machines will be drained and terminated, except those with volumes or workflow outputs.");
+                    "Remove",
+                    "Its machines will be drained and terminated, except those with volumes or workflow outputs.");
         } else {
             page.purge("Machines with volumes or workflow outputs will be terminated too. This cannot be undone.");
         }

@@ -143,7 +143,8 @@ class SupervisedKindTest {
         host.settle(5);
         assertThat(host.live()).isEmpty();
         assertThat(host.get(ONE).path("state").asText()).isEqualTo("READY");
-        assertThat(host.get(KIND + "?view=rows&id=a").at("/workloads/0/desired").asInt(-1)).isZero();
+        assertThat(host.get(KIND + "?view=rows&id=a").at("/workloads/0/desired").asInt(-1))
+                .isZero();
 
         host.countConnections(agent, waiting);
         host.settle(5);

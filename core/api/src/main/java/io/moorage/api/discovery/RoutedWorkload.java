@@ -42,7 +42,9 @@ public record RoutedWorkload(
 
     public RoutedWorkload {
         ports = List.copyOf(ports);
-        require(KIND.matcher(kind).matches() && isValidId(id), "Routes need the name of a kind, and an ID of letters, digits and '_./-'.");
+        require(
+                KIND.matcher(kind).matches() && isValidId(id),
+                "Routes need the name of a kind, and an ID of letters, digits and '_./-'.");
         require(
                 ports.stream().mapToInt(port -> port.routes().size()).sum() <= ROUTES_MAX,
                 "A workload can have %d routes.".formatted(ROUTES_MAX));
@@ -154,7 +156,8 @@ public record RoutedWorkload(
             allow = List.copyOf(allow);
             groups = List.copyOf(groups);
             require(
-                    certificate.isEmpty() || SecretRules.nameProblem(certificate).isEmpty(),
+                    certificate.isEmpty()
+                            || SecretRules.nameProblem(certificate).isEmpty(),
                     "A certificate must be the name of a secret.");
             require(login.isEmpty() || isValidLogin(login), "A login must be REALM:USER:HASH.");
             require(

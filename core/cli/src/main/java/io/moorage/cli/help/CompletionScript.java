@@ -34,7 +34,9 @@ public final class CompletionScript {
                 moor.addSubcommand(name, new CommandLine(new CommandLine.HelpCommand()));
             } else if (name.contains(" ")) {
                 var words = name.split(" ", 2);
-                moor.subcommands().getOrDefault(words[0], command).addSubcommand(words[1], copy(command.getCommandSpec()));
+                moor.subcommands()
+                        .getOrDefault(words[0], command)
+                        .addSubcommand(words[1], copy(command.getCommandSpec()));
             } else {
                 var spec = command.getCommandSpec();
                 boolean hasSubcommand = commands.keySet().stream().anyMatch(other -> other.startsWith(name + " "));

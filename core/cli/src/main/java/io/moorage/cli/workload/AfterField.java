@@ -99,14 +99,17 @@ final class AfterField {
         // A plugin may report the workloads of a definition under another of its kinds.
         Function<String, List<KindClient>> ofPlugin = name -> kinds.stream()
                 .filter(kind -> kinds.stream()
-                        .anyMatch(named -> named.name().equals(name) && named.plugin().equals(kind.plugin())))
+                        .anyMatch(named ->
+                                named.name().equals(name) && named.plugin().equals(kind.plugin())))
                 .toList();
         var relative = definition.has(Definition.Trait.PATH_ID)
                 ? ofPlugin.apply(definition.kindName())
                 : List.<KindClient>of();
         var found = (prefix.isEmpty() ? kinds : ofPlugin.apply(wanted))
                 .stream()
-                        .flatMap(kind -> (relative.contains(kind) ? Prerequisites.servicePaths(definition, id) : List.of(id))
+                        .flatMap(kind -> (relative.contains(kind)
+                                        ? Prerequisites.servicePaths(definition, id)
+                                        : List.of(id))
                                 .stream().flatMap(path -> kind.find(path).stream()))
                         .filter(report -> prefix.isEmpty()
                                 || report.kind().equals(wanted)

@@ -83,10 +83,7 @@ public final class DescribeVerb extends AskingVerb {
         if (workload instanceof SingleTask || workload instanceof PastWorkload) {
             return;
         }
-        var found = master().get(MasterClient.path(
-                                SchedulerDescription.WORKLOADS_PATH,
-                                workload.kind(),
-                                workload.id())
+        var found = master().get(MasterClient.path(SchedulerDescription.WORKLOADS_PATH, workload.kind(), workload.id())
                         + "?view=definition")
                 .json();
         if (!found.path("converted").asBoolean(true)) {
@@ -97,9 +94,7 @@ public final class DescribeVerb extends AskingVerb {
 
     /** Tasks and rollouts print their own. Finite work shows its last failure, and others only one that is their last exit. */
     private void printFailure(Workload workload) {
-        if (json()
-                || workload instanceof SingleTask
-                || (workload.exists() && workload.replacesTasks())) {
+        if (json() || workload instanceof SingleTask || (workload.exists() && workload.replacesTasks())) {
             return;
         }
         var history = new PastTasks(master())

@@ -83,7 +83,8 @@ record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask
                 .sorted(Comparator.comparing(workload ->
                         !id().startsWith(workload.id().replaceFirst("^/", "").replace('/', '_'))))
                 .flatMap(workload -> workload.client().find(workload.id()).stream())
-                .filter(workload -> workload.json().path("tasks").findValuesAsText("id").contains(id()))
+                .filter(workload ->
+                        workload.json().path("tasks").findValuesAsText("id").contains(id()))
                 .findFirst();
         owner.ifPresent(workload -> {
             verb.answer(workload.client().replace(workload.id(), id(), force));
@@ -108,6 +109,8 @@ record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask
     @Override
     public FailedException unsupported(String command) {
         return FailedException.refused(
-                cannot(command), "Expected a workload, but found %s.".formatted(label()), "List the workloads with 'moor ps'.");
+                cannot(command),
+                "Expected a workload, but found %s.".formatted(label()),
+                "List the workloads with 'moor ps'.");
     }
 }

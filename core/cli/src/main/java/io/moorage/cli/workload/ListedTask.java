@@ -39,7 +39,11 @@ record ListedTask(KindClient client, Task task) implements SingleTask {
 
     @Override
     public Sandbox sandbox() {
-        return new Sandbox(client.master(), client.frameworkId(), id(), task.json().path("agentId").asText());
+        return new Sandbox(
+                client.master(),
+                client.frameworkId(),
+                id(),
+                task.json().path("agentId").asText());
     }
 
     @Override

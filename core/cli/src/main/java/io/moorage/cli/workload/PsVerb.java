@@ -89,7 +89,8 @@ public final class PsVerb extends AskingVerb {
         }
         var listings = new ArrayList<>(outputs);
         listings.addAll(WorkloadReport.listings(reports, now()));
-        if (!failures.isEmpty() && listings.stream().allMatch(listing -> listing.rows().isEmpty())) {
+        if (!failures.isEmpty()
+                && listings.stream().allMatch(listing -> listing.rows().isEmpty())) {
             throw failures.getFirst();
         }
         failures.forEach(failed -> warn(failed.what() + " " + failed.why()));

@@ -48,7 +48,8 @@ public final class RmVerb extends AskingVerb implements LossConfirmation.Flag {
     @Override
     protected ExitCode run() throws InterruptedException {
         var resolver = new WorkloadResolver(master());
-        var found = resolver.findIfPresent(id, () -> ServiceGroup.find(master(), id).isPresent());
+        var found =
+                resolver.findIfPresent(id, () -> ServiceGroup.find(master(), id).isPresent());
         var volumes = new VolumeCommands(this, master());
         if (found.isEmpty() && purge && volumes.hasKept(id)) {
             volumes.destroy(id);
@@ -56,7 +57,9 @@ public final class RmVerb extends AskingVerb implements LossConfirmation.Flag {
         }
         if (found.isPresent()) {
             var workload = found.get();
-            var own = (purge && workload instanceof WorkloadReport report && report.json().has("ownsVolumes"))
+            var own = (purge
+                            && workload instanceof WorkloadReport report
+                            && report.json().has("ownsVolumes"))
                     ? OwnVolumesPurge.ofWorkload(this, master(), workload.kind(), workload.id())
                     : OwnVolumesPurge.none(this, master());
             var named = VolumeNotes.ofWorkload(this, master(), workload.plugin(), workload.kind(), workload.id());

@@ -133,7 +133,8 @@ final class RunSequence {
 
     private void awaitStart(Definition service) throws InterruptedException {
         var defining = KindClient.named(verb.master(), service.kindName());
-        var kind = defining.findDefined(service.id()).map(WorkloadReport::client).orElse(defining);
+        var kind =
+                defining.findDefined(service.id()).map(WorkloadReport::client).orElse(defining);
         ReportFollower.awaitReady(
                 verb,
                 kind,

@@ -209,9 +209,8 @@ public final class RunVerb extends AskingVerb {
         var watchTime = watchTime();
         master().get("/health"); // Without any master, the command fails at once.
         outage().bridge(() -> {
-            definitions.forEach(definition -> new HostWarnings(master())
-                    .of(definition.json())
-                    .forEach(this::warn));
+            definitions.forEach(definition ->
+                    new HostWarnings(master()).of(definition.json()).forEach(this::warn));
             return true;
         });
         return RunSequence.of(

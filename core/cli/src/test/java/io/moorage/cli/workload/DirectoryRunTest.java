@@ -344,7 +344,8 @@ class DirectoryRunTest {
                 .answer(
                         "GET batch/migrate",
                         200,
-                        "{'id': 'migrate', 'lifetime': 'finite', 'endedAt': '2026-01-02T03:04:05.678Z', %s}".formatted(result));
+                        "{'id': 'migrate', 'lifetime': 'finite', 'endedAt': '2026-01-02T03:04:05.678Z', %s}"
+                                .formatted(result));
         master.write("shop/migrate.yaml", "{moorage: 1, kind: job, id: migrate}");
     }
 

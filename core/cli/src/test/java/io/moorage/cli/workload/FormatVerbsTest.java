@@ -171,7 +171,9 @@ class FormatVerbsTest {
     void shouldCompareVersionsInTheFormat() {
         master.answer("GET pod/web", 200, "{'id': '/web'}")
                 .answer(
-                        "GET pod/web?view=diff&from=1&to=0", 200, "{'before': {'mem': '1GiB'}, 'after': {'mem': '2GiB'}}");
+                        "GET pod/web?view=diff&from=1&to=0",
+                        200,
+                        "{'before': {'mem': '1GiB'}, 'after': {'mem': '2GiB'}}");
 
         assertThat(master.moor("diff", "pod:/web").output()).contains("~ mem: \"1GiB\" -> \"2GiB\"");
     }

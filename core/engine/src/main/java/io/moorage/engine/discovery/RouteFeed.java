@@ -107,8 +107,9 @@ public final class RouteFeed {
     public void follow(Change change, Decided decided) {
         switch (change) {
             case LiveChange.FrameworkConnected c
-            when decided.framework(c.frameworkId()).flatMap(DecidedFramework::plugin).isPresent() ->
-                connected(c.frameworkId(), c.info());
+            when decided.framework(c.frameworkId())
+                    .flatMap(DecidedFramework::plugin)
+                    .isPresent() -> connected(c.frameworkId(), c.info());
             case DurableChange.FrameworkTornDown c -> {
                 forget(c.frameworkId());
                 catalog = catalog.filter(id -> !id.equals(c.frameworkId()));
@@ -139,7 +140,8 @@ public final class RouteFeed {
         } else {
             forget(id);
         }
-        if (PluginTraits.ofPlugin(info).catalog().isPresent() && catalog.orElse(id).equals(id)) {
+        if (PluginTraits.ofPlugin(info).catalog().isPresent()
+                && catalog.orElse(id).equals(id)) {
             catalog = Optional.of(id);
             changed.addAll(byName.keySet());
             awaitedChanged = true;
@@ -199,7 +201,8 @@ public final class RouteFeed {
         var name = workload.name();
         remove(id, name);
         if (byName.containsKey(name)) {
-            return Optional.of("Cannot publish the routes of '%s': another plugin has published that workload.".formatted(name));
+            return Optional.of(
+                    "Cannot publish the routes of '%s': another plugin has published that workload.".formatted(name));
         }
         var tenant = ServiceAddresses.tenantOf(workload.role());
         int bytes = workload.sizeBytes();

@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Test;
 
 class RouteFeedTest {
     private final Scene scene = new Scene();
-    private final FakeFramework catalog =
-            new FakeFramework(scene, "catalog").labelled(PluginLabels.CATALOG, "/catalog").subscribe();
+    private final FakeFramework catalog = new FakeFramework(scene, "catalog")
+            .labelled(PluginLabels.CATALOG, "/catalog")
+            .subscribe();
     private final FakeFramework crews = publisher("crew");
 
     @Test
@@ -84,7 +85,9 @@ class RouteFeedTest {
     }
 
     private FakeFramework publisher(String name) {
-        return new FakeFramework(scene, name).labelled(RoutedWorkload.LABEL, "true").subscribe();
+        return new FakeFramework(scene, name)
+                .labelled(RoutedWorkload.LABEL, "true")
+                .subscribe();
     }
 
     private static void publish(FakeFramework framework, boolean complete, RoutedWorkload... workloads) {
@@ -95,7 +98,9 @@ class RouteFeedTest {
         var port = new RoutedWorkload.Port(
                 List.of(RoutedWorkload.Route.parse(id + ".example.org", "")),
                 RoutedWorkload.Settings.DEFAULT,
-                IntStream.rangeClosed(1, tasks).mapToObj(i -> new Address("10.0.0.1", i)).toList());
+                IntStream.rangeClosed(1, tasks)
+                        .mapToObj(i -> new Address("10.0.0.1", i))
+                        .toList());
         return new RoutedWorkload("crew", id, new Role(role), false, List.of(port), Optional.empty());
     }
 

@@ -74,7 +74,8 @@ final class ServiceAccess implements PortFilter.Rules {
         boolean ownNetwork = container.hasImageUser() || isBridgedWithoutPorts(container);
         var launch = terms.apply(container.containerId()).orElse(LaunchTerms.UNSTATED);
         var role = launch.role().orElse(Role.DEFAULT);
-        boolean confined = !ServiceProtection.covers(role) && container.settings().confined();
+        boolean confined =
+                !ServiceProtection.covers(role) && container.settings().confined();
         boolean always = ownNetwork || (confined && container.hostPorts().count() > 0);
         if ((name == null && !always)
                 || protection.flatMap(Protection::setting).stream()
@@ -92,7 +93,8 @@ final class ServiceAccess implements PortFilter.Rules {
         }
         return Optional.of(listed.orElse(unlisted))
                 .filter(service -> !service.visibleTo().contains(Role.DEFAULT))
-                .map(service -> access(protection.orElseThrow(), service, container.environment(), container.settings()));
+                .map(service ->
+                        access(protection.orElseThrow(), service, container.environment(), container.settings()));
     }
 
     private static boolean isBridgedWithoutPorts(ContainerConfig container) {
@@ -102,7 +104,8 @@ final class ServiceAccess implements PortFilter.Rules {
                 && container.task().container().orElseThrow().network() == ContainerInfo.Network.BRIDGE;
     }
 
-    PortFilter.Access access(Protection protection, ServiceAddresses service, Map<String, String> variables, TaskSettings task) {
+    PortFilter.Access access(
+            Protection protection, ServiceAddresses service, Map<String, String> variables, TaskSettings task) {
         var setting = protection.setting().orElseThrow();
         var readers = Stream.concat(Stream.of(service.tenant()), service.visibleTo().stream());
         var monitors = setting.monitoringAddresses(service.role());

@@ -51,10 +51,12 @@ class ServiceAccessTest {
     @CsvSource({"31000, 1", "99999, 0", ", 0"})
     void shouldOpenOnlyARoutedPortOfAnotherKindToIngresses(Integer routed, int open) {
         var rules = new ServiceAccess(new AddressBook());
-        rules.receive(new Protection(Optional.of(new ServiceProtection(List.of(), List.of("10.0.0.8"))), List.of(), true));
+        rules.receive(
+                new Protection(Optional.of(new ServiceProtection(List.of(), List.of("10.0.0.8"))), List.of(), true));
         var settings = TaskSettings.of(ImageSettings.NONE, true).withRoutedPort(Optional.ofNullable(routed));
 
-        var access = rules.of(container(ContainerInfo.Network.HOST, 1, settings)).orElseThrow();
+        var access =
+                rules.of(container(ContainerInfo.Network.HOST, 1, settings)).orElseThrow();
 
         assertThat(access.publishedPorts()).isEqualTo(List.of(31_000).subList(0, open));
     }

@@ -149,7 +149,9 @@ class SetupEndToEndTest {
             Await.until(
                     "the restored master accepts the kept token",
                     () -> client.answers()
-                                    && client.bearing(kept).get("/moorage/v1/state").ok()
+                                    && client.bearing(kept)
+                                            .get("/moorage/v1/state")
+                                            .ok()
                             ? ""
                             : "From the store: %s. Log:%n%s".formatted(fromStore, master.output()),
                     String::isEmpty);

@@ -18,7 +18,11 @@ import java.util.Optional;
  */
 @Stable
 public record Change(
-        Turn turn, String id, Role role, @Experimental Call call, @Experimental boolean confines) {
+        Turn turn,
+        String id,
+        Role role,
+        @Experimental Call call,
+        @Experimental boolean confines) {
     /** Creates a change that adds no confinement. */
     @Experimental
     public Change(Turn turn, String id, Role role, Call call) {

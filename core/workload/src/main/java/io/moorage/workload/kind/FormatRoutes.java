@@ -100,7 +100,8 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         return before.map(old -> old.definition().findValues(field).stream().anyMatch(JsonNode::booleanValue))
                 .orElseGet(() -> turn.caller().users().confinesDefaultRole()
                         && table(format, json).rows().stream()
-                                .anyMatch(row -> row.path().equals(field) || row.path().endsWith("." + field)));
+                                .anyMatch(row ->
+                                        row.path().equals(field) || row.path().endsWith("." + field)));
     }
 
     private Submission submission() {

@@ -411,7 +411,8 @@ public final class Workload {
     @Experimental(since = "0.6")
     public Workload table(List<String> titles, List<List<String>> rows) {
         if (rows.stream().anyMatch(row -> row.size() != titles.size())) {
-            throw new IllegalArgumentException("Each row of the table %s needs a cell for each title.".formatted(titles));
+            throw new IllegalArgumentException(
+                    "Each row of the table %s needs a cell for each title.".formatted(titles));
         }
         var table = add("tables");
         titles.forEach(table.putArray("titles")::add);
@@ -544,7 +545,8 @@ public final class Workload {
                 .put("desired", desiredTotal)
                 .setAll(json);
         var message = json.path("message").asText();
-        fault.ifPresent(text -> report.put("message", message.isEmpty() ? text : message.replaceFirst("\\.?$", ". ") + text));
+        fault.ifPresent(
+                text -> report.put("message", message.isEmpty() ? text : message.replaceFirst("\\.?$", ". ") + text));
         return report;
     }
 

@@ -124,8 +124,8 @@ final class ChildCalls {
             definition.put("role", record.role().value());
         }
         definition.put("id", child.id()).put("source", owner(child.owner()).source());
-        var parameters = new TreeMap<>(
-                Map.of("force", List.of("true"), ChildMessage.OWNERS, owners(child.owner(), record)));
+        var parameters =
+                new TreeMap<>(Map.of("force", List.of("true"), ChildMessage.OWNERS, owners(child.owner(), record)));
         parameters.put("dryRun", List.of(Boolean.toString(dryRun)));
         if (child.takeOver()) {
             parameters.put("takeOver", List.of("true"));

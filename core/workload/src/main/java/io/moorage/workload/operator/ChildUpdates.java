@@ -134,8 +134,8 @@ final class ChildUpdates {
         }
         refusal = Optional.empty();
         store(wanted, changed);
-        changed.forEach(child -> nextChangeAt.merge(
-                child.name(), now.minus(CHANGE_CREDIT), (at, first) -> at.plus(CHANGE_EVERY)));
+        changed.forEach(child ->
+                nextChangeAt.merge(child.name(), now.minus(CHANGE_CREDIT), (at, first) -> at.plus(CHANGE_EVERY)));
     }
 
     private void checkAgainAt(Instant at) {
@@ -156,8 +156,8 @@ final class ChildUpdates {
     private String describeOwner(ChildRecord other, Role role) {
         return children.ownersRole(other).equals(role)
                 ? "It belongs to %s. Remove it, or choose another ID."
-                        .formatted(Owner.describeSource(
-                                calls.owner(other.owner()).source()))
+                        .formatted(
+                                Owner.describeSource(calls.owner(other.owner()).source()))
                 : ChildMessage.OTHER_ROLE;
     }
 

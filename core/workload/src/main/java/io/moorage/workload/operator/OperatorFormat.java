@@ -26,7 +26,10 @@ record OperatorFormat(OperatorState state, SubmissionChecks checks, FieldTable t
     private static final int DEFINITION_BYTES_MAX = 768 * 1024;
 
     OperatorFormat(OperatorState state, SubmissionChecks checks) {
-        this(state, checks, new FieldTable(state.kind().name(), Field.merge(state.kind().fields(), NotifyField.FIELD)));
+        this(
+                state,
+                checks,
+                new FieldTable(state.kind().name(), Field.merge(state.kind().fields(), NotifyField.FIELD)));
     }
 
     @Override

@@ -47,7 +47,10 @@ final class OperatorScheduler extends KindScheduler {
     }
 
     static SchedulerDescription describeOperator(String kind) {
-        return describeKind(kind).withTenancy().withLabel(ServiceAddresses.LABEL, "true").withLabel(RoutedWorkload.LABEL, "true");
+        return describeKind(kind)
+                .withTenancy()
+                .withLabel(ServiceAddresses.LABEL, "true")
+                .withLabel(RoutedWorkload.LABEL, "true");
     }
 
     @Override

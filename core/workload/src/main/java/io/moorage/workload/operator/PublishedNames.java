@@ -72,7 +72,8 @@ final class PublishedNames {
         try {
             return RoutedWorkload.Route.parse(match, "");
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("Cannot publish the route '%.300s'. %s".formatted(match, e.getMessage()), e);
+            throw new IllegalArgumentException(
+                    "Cannot publish the route '%.300s'. %s".formatted(match, e.getMessage()), e);
         }
     }
 

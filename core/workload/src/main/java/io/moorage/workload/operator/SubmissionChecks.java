@@ -84,8 +84,8 @@ final class SubmissionChecks {
             return;
         }
         var waiting = new Pending(firstPass.get(), now.plus(WAIT_MAX), id, changed, new HashMap<>());
-        changed.forEach(child ->
-                state.calls().submit(next, child, true, reply -> waiting.replies().put(child.name(), reply)));
+        changed.forEach(child -> state.calls()
+                .submit(next, child, true, reply -> waiting.replies().put(child.name(), reply)));
         pending.add(waiting);
         deferred = true;
         throw new RejectedException(503, "The request waits for the dry runs of the children.");

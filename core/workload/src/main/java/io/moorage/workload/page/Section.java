@@ -64,7 +64,8 @@ public final class Section {
                 .put("status", status)
                 .put("detail", detail)
                 .putArray("parents");
-        parents.forEach((parent, condition) -> list.addObject().put("name", parent).put("condition", condition));
+        parents.forEach(
+                (parent, condition) -> list.addObject().put("name", parent).put("condition", condition));
         return this;
     }
 

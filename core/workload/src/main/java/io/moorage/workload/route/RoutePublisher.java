@@ -69,7 +69,9 @@ public final class RoutePublisher {
     /** Returns whether every request through a proxy for the workload would be reported. */
     public boolean seesRequests(String id) {
         return !published.containsKey(id)
-                || Optional.ofNullable(statuses.get(id)).filter(RouteStatus::counted).isPresent();
+                || Optional.ofNullable(statuses.get(id))
+                        .filter(RouteStatus::counted)
+                        .isPresent();
     }
 
     /** Adds a workload's URLs to its report, and the reasons why a route gets no requests. */

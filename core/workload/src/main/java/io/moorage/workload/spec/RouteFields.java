@@ -66,7 +66,8 @@ public final class RouteFields {
     /** Returns an error message if the launch policy does not grant the caller one of the host names. */
     public static Optional<String> violation(Requester caller, Role role, Stream<String> hosts) {
         return caller.rules(role)
-                .flatMap(rules -> hosts.filter(host -> !rules.allowsProxyHost(host)).findFirst())
+                .flatMap(rules ->
+                        hosts.filter(host -> !rules.allowsProxyHost(host)).findFirst())
                 .map(host -> notGranted(role, host));
     }
 

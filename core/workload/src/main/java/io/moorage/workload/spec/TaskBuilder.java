@@ -76,7 +76,8 @@ public final class TaskBuilder {
      */
     @Experimental(since = "0.6")
     public TaskBuilder listen(int hostPort, Optional<Integer> ownPort) {
-        int inside = ownPort.filter(any -> !mappings.isEmpty() && (spec.image().isPresent() || !spec.network().named().isEmpty()))
+        int inside = ownPort.filter(any -> !mappings.isEmpty()
+                        && (spec.image().isPresent() || !spec.network().named().isEmpty()))
                 .orElse(hostPort);
         mappings = mappings.stream()
                 .map(one -> one.hostPort() == hostPort ? new ContainerInfo.PortMapping(hostPort, inside, "tcp") : one)
@@ -138,7 +139,8 @@ public final class TaskBuilder {
                 .python(spec.options().python().map(PythonSpec::environment))
                 .models(spec.options().models().stream().map(ModelSpec::model).toList())
                 .settings(TaskSettings.of(
-                        spec.container().map(ContainerSpec::settings).orElse(ImageSettings.NONE), spec.isConfined())
+                                spec.container().map(ContainerSpec::settings).orElse(ImageSettings.NONE),
+                                spec.isConfined())
                         .withRoutedPort(routedPort))
                 .configFiles(spec.files());
         spec.secrets().addTo(task, spec.options());

@@ -206,7 +206,8 @@ public final class GangSupervisor {
         }
         return served.port()
                 .port()
-                .map(port -> MemberAddresses.of(id, role(members), port, healthy(id, served.component()), served.queue()));
+                .map(port ->
+                        MemberAddresses.of(id, role(members), port, healthy(id, served.component()), served.queue()));
     }
 
     private Optional<RoutedWorkload> routes(String id) {
@@ -220,7 +221,8 @@ public final class GangSupervisor {
     }
 
     private Optional<Duration> idle(String id) {
-        return Optional.ofNullable(serving.get(id)).flatMap(served -> served.port().idle());
+        return Optional.ofNullable(serving.get(id))
+                .flatMap(served -> served.port().idle());
     }
 
     /** Takes a request or connection. */

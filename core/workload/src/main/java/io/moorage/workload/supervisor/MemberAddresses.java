@@ -45,9 +45,11 @@ final class MemberAddresses {
                 .toList();
     }
 
-    static ServiceAddresses of(String id, Role role, int port, List<MemberTask> serving, Optional<ConnectionQueue> queue) {
+    static ServiceAddresses of(
+            String id, Role role, int port, List<MemberTask> serving, Optional<ConnectionQueue> queue) {
         var plain = new ServiceAddresses.Port("", List.of(port), of(serving));
-        return new ServiceAddresses(name(id), role, List.of(), List.of(queue.map(plain::withQueue).orElse(plain)));
+        return new ServiceAddresses(
+                name(id), role, List.of(), List.of(queue.map(plain::withQueue).orElse(plain)));
     }
 
     void changed(String id) {

@@ -163,8 +163,7 @@ public final class MemberPort {
             return new HealthCheck.Command(task.checkCommand(given.text("command")));
         }
         return given.has("path")
-                ? new HealthCheck.Http(
-                        given.flag("https") ? "https" : "http", hostPorts.getFirst(), given.text("path"))
+                ? new HealthCheck.Http(given.flag("https") ? "https" : "http", hostPorts.getFirst(), given.text("path"))
                 : new HealthCheck.Tcp(hostPorts.getFirst());
     }
 }

@@ -32,7 +32,9 @@ public record OperatorBenchmark(BenchCluster cluster, Report report) {
                         .toString());
         try (var lines = new FirstLines(cluster.folder())) {
             var probe = definition("probe", "probe", lines.command(1));
-            cluster.master().put(KIND, probe).orFail("Cannot create the operator's workload.", "Check the cluster log.");
+            cluster.master()
+                    .put(KIND, probe)
+                    .orFail("Cannot create the operator's workload.", "Check the cluster log.");
             var exits = new Figures();
             var updates = new Figures();
             for (int round = 1; round <= WARM_UP + count; round++) {
@@ -60,8 +62,8 @@ public record OperatorBenchmark(BenchCluster cluster, Report report) {
 
     private long update(boolean modified) throws InterruptedException {
         await(status -> !status.path("task").asText().isEmpty());
-        var child = definition("service", "probe/idle", modified ? "false" : "true")
-                .put("instances", 0);
+        var child =
+                definition("service", "probe/idle", modified ? "false" : "true").put("instances", 0);
         var apps = new Apps(cluster.master());
         long from = System.nanoTime();
         apps.create(child);

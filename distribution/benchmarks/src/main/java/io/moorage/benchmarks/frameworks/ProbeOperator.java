@@ -9,7 +9,8 @@ import java.util.Map;
 /** The operator that {@link OperatorBenchmark} installs. It reads the host's monotonic clock, which all processes share. */
 public final class ProbeOperator extends Operator<ProbeOperator.Probe, ProbeOperator.Seen> {
     /** A definition. */
-    public record Probe(@FieldInfo("The command of the running child.") String command) {}
+    public record Probe(
+            @FieldInfo("The command of the running child.") String command) {}
 
     /**
      * What the last call saw.

@@ -91,13 +91,17 @@ final class GangLaunches implements GangLauncher {
         boolean revocable = gang.members().getFirst().spec().claim().revocable();
         for (var member : members) {
             var checks = new ArrayList<HealthCheck>();
-            var task = launches.launch(job, member.rank(), revocable, member.agentId(), member.location(), variables -> {
-                variables.putAll(gangVariables.of(member, members));
-                var builder = member.task(variables);
-                checks.addAll(JobPorts.prepare(job, member, builder));
-                return builder;
-            });
-            tasks.add(checks.isEmpty() ? task : task.toBuilder().healthChecks(checks).build());
+            var task =
+                    launches.launch(job, member.rank(), revocable, member.agentId(), member.location(), variables -> {
+                        variables.putAll(gangVariables.of(member, members));
+                        var builder = member.task(variables);
+                        checks.addAll(JobPorts.prepare(job, member, builder));
+                        return builder;
+                    });
+            tasks.add(
+                    checks.isEmpty()
+                            ? task
+                            : task.toBuilder().healthChecks(checks).build());
             state.ports().launched(job, member, tasks.getLast());
         }
         launchedChars += tasks.stream().mapToLong(TaskSize::of).sum();

@@ -48,7 +48,8 @@ public final class JobPorts {
     /** Adds a job's URLs and the problems of its routes to its report. */
     public Workload describe(String id, Workload report) {
         var listener = state.job(id).flatMap(this::listener);
-        listener.ifPresent(own -> report.endpoint("port", own.address().host() + ":" + own.address().port()));
+        listener.ifPresent(own -> report.endpoint(
+                "port", own.address().host() + ":" + own.address().port()));
         if (listener.filter(own -> own.checked() && !own.ready()).isPresent()) {
             report.note("It has not passed its latest health check, so it gets no requests.");
         }
@@ -64,7 +65,9 @@ public final class JobPorts {
     /** Returns the host port for a job's {@code port}, if this member has it. */
     private static Optional<Integer> hostPort(Job job, Assignment member) {
         var options = job.definition().options();
-        return options.served().filter(any -> member.rank() == 0).map(any -> member.ports().get(options.ports()));
+        return options.served()
+                .filter(any -> member.rank() == 0)
+                .map(any -> member.ports().get(options.ports()));
     }
 
     /** Prepares the task of a gang's member, and returns its health checks. */
@@ -100,7 +103,8 @@ public final class JobPorts {
             routes.subscribed(List.of());
         } else if (event instanceof SchedulerEvent.RoutesReported reported) {
             routes.on(reported);
-        } else if (event instanceof SchedulerEvent.Update(var status) && !listeners.all().isEmpty()) {
+        } else if (event instanceof SchedulerEvent.Update(var status)
+                && !listeners.all().isEmpty()) {
             state.tracker().find(status.taskId()).ifPresent(task -> updated(task.jobId(), status));
         }
     }
@@ -130,7 +134,9 @@ public final class JobPorts {
     }
 
     private Optional<Listener> listener(Job job) {
-        return listeners.get(job.id()).filter(own -> state.tracker().find(own.task()).isPresent());
+        return listeners
+                .get(job.id())
+                .filter(own -> state.tracker().find(own.task()).isPresent());
     }
 
     private Optional<RoutedWorkload> workload(String id) {
@@ -144,7 +150,12 @@ public final class JobPorts {
                     .options()
                     .served()
                     .flatMap(port -> port.routes()
-                            .toWorkload(KIND, id, job.definition().role(), ready.stream().toList(), Optional.empty()));
+                            .toWorkload(
+                                    KIND,
+                                    id,
+                                    job.definition().role(),
+                                    ready.stream().toList(),
+                                    Optional.empty()));
         });
     }
 }

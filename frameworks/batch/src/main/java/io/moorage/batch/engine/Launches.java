@@ -2,11 +2,11 @@ package io.moorage.batch.engine;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.DockerOptions;
+import io.moorage.api.ImageResolution;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskMailbox;
-import io.moorage.api.ImageResolution;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;

@@ -86,9 +86,9 @@ record BatchActions(BatchEngine engine) {
         int count = Routes.inKind(
                 () -> new JobRoutes(engine).retry(change.turn(), change.id(), JobRoutes.selection(selection)));
         return Result.done(
-                count == 0
-                        ? "%s has no such finished task.".formatted(change.id())
-                        : "Running %d of the tasks of %s again.".formatted(count, change.id()))
+                        count == 0
+                                ? "%s has no such finished task.".formatted(change.id())
+                                : "Running %d of the tasks of %s again.".formatted(count, change.id()))
                 .withOutput(JsonText.object().put("retried", count));
     }
 

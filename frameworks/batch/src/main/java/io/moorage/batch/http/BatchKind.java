@@ -115,7 +115,8 @@ public final class BatchKind implements WorkloadKind {
         if (jobs.stream().anyMatch(job -> job.definition().reuse())) {
             jobs.forEach(job -> addLogs(workload, job));
         }
-        if (jobs.stream().anyMatch(job -> job.tasks() > TASKS_SHOWN_MAX && !job.live().isEmpty())) {
+        if (jobs.stream()
+                .anyMatch(job -> job.tasks() > TASKS_SHOWN_MAX && !job.live().isEmpty())) {
             workload.moreTasks(() -> jobs.forEach(job -> addOtherLiveTasks(workload, job)));
         }
         return Optional.of(workload.definition(engine.state()

@@ -41,7 +41,8 @@ record BatchPage(BatchEngine engine, Turn turn, String id, List<Job> jobs) {
                 .column("role", "Role")
                 .column("submittedAt", "Submitted")
                 .sort("-submittedAt")
-                .editing("In a workflow that has started, you can add steps, and change or remove those that have failed or not started.")
+                .editing(
+                        "In a workflow that has started, you can add steps, and change or remove those that have failed or not started.")
                 .killingTasks("This counts as a failed attempt.")
                 .example("batch", "Batch job", """
                         moorage: 1
@@ -145,7 +146,8 @@ record BatchPage(BatchEngine engine, Turn turn, String id, List<Job> jobs) {
                 Map.entry("live", job.path("live").asInt()));
         int done = succeeded + job.path("failed").asInt() + job.path("skipped").asInt();
         var parts = new ArrayList<String>();
-        parts.add(String.format(Locale.ROOT, "%,d of %,d %s", succeeded, tasks, done > succeeded ? "succeeded" : "done"));
+        parts.add(
+                String.format(Locale.ROOT, "%,d of %,d %s", succeeded, tasks, done > succeeded ? "succeeded" : "done"));
         segments.stream()
                 .skip(1)
                 .filter(one -> one.getValue() > 0)
@@ -156,7 +158,8 @@ record BatchPage(BatchEngine engine, Turn turn, String id, List<Job> jobs) {
         }
         var content = new Content().progress(String.join(", ", parts), done, tasks, segments);
         if (job.path("secondsLeft").asDouble() > 0) {
-            var left = Duration.ofSeconds((long) Math.ceil(job.path("secondsLeft").asDouble()));
+            var left =
+                    Duration.ofSeconds((long) Math.ceil(job.path("secondsLeft").asDouble()));
             content.text("About").duration(left).text("left");
         }
         time(job, "startedAt")
@@ -219,7 +222,8 @@ record BatchPage(BatchEngine engine, Turn turn, String id, List<Job> jobs) {
         if (jobs.stream().allMatch(job -> job.startedAt().isEmpty())) {
             tab.line(Content.of("No task has started yet."));
         } else if (!JobRoutes.isWorkflow(id, jobs)) {
-            tab.taskSpans(jobs.getFirst().submissionId(), id + ".", jobs.getFirst().createdAt());
+            tab.taskSpans(
+                    jobs.getFirst().submissionId(), id + ".", jobs.getFirst().createdAt());
         }
     }
 

@@ -121,7 +121,8 @@ final class BatchReport {
 
     private static String progress(JsonNode counts) {
         var parts = new StringJoiner(", ")
-                .add("%d of %d done".formatted(done(counts), counts.path("tasks").asInt()));
+                .add("%d of %d done"
+                        .formatted(done(counts), counts.path("tasks").asInt()));
         Stream.of("failed", "skipped")
                 .filter(state -> counts.path(state).asInt() > 0)
                 .forEach(state -> parts.add(counts.path(state).asInt() + " " + state));
@@ -130,8 +131,8 @@ final class BatchReport {
                 .filter(step -> step.path("live").asInt() > 0)
                 .map(step -> step.path("name").asText())
                 .toList();
-        parts.add(counts.path("live").asInt() + " active"
-                + (active.isEmpty() ? "" : " in " + String.join(", ", active)));
+        parts.add(
+                counts.path("live").asInt() + " active" + (active.isEmpty() ? "" : " in " + String.join(", ", active)));
         for (var event : List.of("eviction", "preemption")) {
             if (counts.path(event + "s").asInt() > 0) {
                 parts.add(counted(counts.path(event + "s").asInt(), event));
@@ -152,7 +153,8 @@ final class BatchReport {
         if (!status.has("secondsLeft")) {
             return "";
         }
-        var left = Duration.ofSeconds((long) Math.ceil(status.path("secondsLeft").asDouble()));
+        var left =
+                Duration.ofSeconds((long) Math.ceil(status.path("secondsLeft").asDouble()));
         if (left.toMinutes() < 2) {
             return "about %d s".formatted(left.toSeconds());
         }

@@ -40,12 +40,18 @@ record StoredPage(BatchEngine engine, Turn turn) {
                 .line(Content.of("Jobs whose ID starts with “%s-”.".formatted(stored.id())))
                 .table(new PageTable<String>("Runs", () -> runs(stored), id -> id)
                         .column("Name", id -> new Content().workload(id, BatchPage.KIND, id))
-                        .column("Status", id -> new Content().status(summary(id).path("state").asText()))
+                        .column(
+                                "Status",
+                                id -> new Content()
+                                        .status(summary(id).path("state").asText()))
                         .column("Progress", id -> BatchPage.progress(summary(id)))
                         .column(
                                 "Submitted",
                                 id -> new Content()
-                                        .time(engine.state().members(id).getFirst().createdAt()))
+                                        .time(engine.state()
+                                                .members(id)
+                                                .getFirst()
+                                                .createdAt()))
                         .search(id -> id)
                         .whenEmpty("No runs."));
         return page;
@@ -71,7 +77,8 @@ record StoredPage(BatchEngine engine, Turn turn) {
                 .on(stored.id())
                 .asking("The run gets its own ID. Its tasks receive any values as environment variables.", "Start run");
         stored.parameters()
-                .forEach(one -> button.input("parameters." + one.name(), one.name(), Button.Input.TEXT, one.defaultValue()));
+                .forEach(one ->
+                        button.input("parameters." + one.name(), one.name(), Button.Input.TEXT, one.defaultValue()));
         return new Content().button(button);
     }
 

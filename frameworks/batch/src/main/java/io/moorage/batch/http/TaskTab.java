@@ -20,8 +20,8 @@ record TaskTab(List<Job> jobs) {
                 .flatMap(job -> TaskRoutes.rows(List.of(job))
                         .filter(row -> row.status().equals("failed"))
                         .findFirst())
-                .ifPresent(row -> page.failure(
-                        step(row).map("Step %s: "::formatted).orElse("") + result(row), output(row)));
+                .ifPresent(row ->
+                        page.failure(step(row).map("Step %s: "::formatted).orElse("") + result(row), output(row)));
     }
 
     private PageTable<Row> table() {
@@ -63,7 +63,8 @@ record TaskTab(List<Job> jobs) {
         var prefix = row.toJson().path("filePrefix").asText();
         return row.job()
                 .lastTaskId(row.ordinal())
-                .flatMap(task -> row.job().lastAgentId(row.ordinal()).map(agent -> new TaskOutput(task, agent, prefix)));
+                .flatMap(
+                        task -> row.job().lastAgentId(row.ordinal()).map(agent -> new TaskOutput(task, agent, prefix)));
     }
 
     private static String name(Row row) {

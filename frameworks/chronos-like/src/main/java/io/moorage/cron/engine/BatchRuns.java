@@ -278,8 +278,7 @@ public final class BatchRuns {
 
     private boolean isOutdated(Instance run, Job job) {
         var known = submitted.get(run.taskId());
-        return job.definition().batchWork().isPresent()
-                && (known == null || !known.hasSameWorkAs(job.definition()));
+        return job.definition().batchWork().isPresent() && (known == null || !known.hasSameWorkAs(job.definition()));
     }
 
     private void forget(Instance run) {

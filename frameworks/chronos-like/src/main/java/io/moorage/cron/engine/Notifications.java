@@ -44,11 +44,7 @@ final class Notifications {
                 send(turn, name, Event.RECOVERY, "succeeded again.", details(last));
             }
         } else if (last.outcome() != Outcome.KILLED) {
-            state.notifier()
-                    .finished(
-                            turn,
-                            name.value(),
-                            new Observation(Condition.FAILED, last.message(), task));
+            state.notifier().finished(turn, name.value(), new Observation(Condition.FAILED, last.message(), task));
             setAlert(name, Event.FAILURE, true);
             send(turn, name, Event.FAILURE, "failed. " + last.message(), details(last));
         }

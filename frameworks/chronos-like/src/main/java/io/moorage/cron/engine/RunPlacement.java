@@ -139,7 +139,8 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
                                 : List.of(),
                         job.policy().completionMax())
                 .overrideEnv(run.input().parameters())
-                .command(UrlCommand.resolve(job.spec().command()).append(run.input().arguments()))
+                .command(UrlCommand.resolve(job.spec().command())
+                        .append(run.input().arguments()))
                 .build(run.taskId(), job.name().value(), offer.agentId());
     }
 

@@ -80,8 +80,7 @@ public final class BatchChecks {
                                 List.of(check.work().workload())),
                         Map.of(),
                         Blob.utf8(sample.toString()),
-                        new Requester(
-                                caller.principal(), roles, LaunchPolicy.NONE, caller.users()))));
+                        new Requester(caller.principal(), roles, LaunchPolicy.NONE, caller.users()))));
     }
 
     /** Continues the request that waits for this event, if there is one. */

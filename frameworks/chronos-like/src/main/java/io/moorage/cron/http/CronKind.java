@@ -1,7 +1,7 @@
 package io.moorage.cron.http;
 
-import io.moorage.api.TaskId;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;

@@ -88,7 +88,9 @@ record CronPage(CronEngine engine, Turn turn, Job job) {
                         .input("parameters", "Environment variables", Button.Input.PAIRS, Optional.empty()));
         if (job.parents().isEmpty()) {
             buttons.button(new Button("Backfill", "backfill")
-                    .asking("The job will run once for each scheduled time on these days, oldest first.", "Start backfill")
+                    .asking(
+                            "The job will run once for each scheduled time on these days, oldest first.",
+                            "Start backfill")
                     .input("from", "First day", Button.Input.DATE, Optional.empty())
                     .input("to", "Last day", Button.Input.DATE, Optional.empty()));
         }

@@ -22,7 +22,9 @@ record CronReport(CronEngine engine, Job job) {
                         "STATE",
                         (job.finished() && state.equals("idle")) ? "finished" : (job.disabled() ? "suspended" : state))
                 .column("NEXT", status.path(JobJson.EXPLAIN).at("/nextSlots/0").asText("-"))
-                .column("SCHEDULE OR PARENTS", parents.isEmpty() ? status.path("schedule").asText() : "after " + parents);
+                .column(
+                        "SCHEDULE OR PARENTS",
+                        parents.isEmpty() ? status.path("schedule").asText() : "after " + parents);
     }
 
     Workload addDetails(Workload workload, Turn turn) {
@@ -54,7 +56,8 @@ record CronReport(CronEngine engine, Job job) {
                 + entry.path("outcome").asText().toLowerCase(Locale.ROOT);
         var cause = (entry.has("exit") || message.isEmpty()) ? "" : ": " + message;
         if (entry.has("batchJob")) {
-            return "%s  batch job %s%s".formatted(outcome, entry.path("batchJob").asText(), cause);
+            return "%s  batch job %s%s"
+                    .formatted(outcome, entry.path("batchJob").asText(), cause);
         }
         int evictions = entry.path("evictions").asInt();
         return "%s%s%s  on %s, task %s%s"

@@ -45,8 +45,7 @@ record RunTab(JsonNode details) {
                 .findFirst()
                 .filter(run -> !List.of("succeeded", "killed").contains(run.status()))
                 .ifPresent(run -> page.failure(
-                        "Run of %s: %s"
-                                .formatted(run.due(), run.text("message").orElseGet(() -> run.result())),
+                        "Run of %s: %s".formatted(run.due(), run.text("message").orElseGet(() -> run.result())),
                         run.output()));
     }
 
@@ -121,8 +120,8 @@ record RunTab(JsonNode details) {
         }
 
         Content place() {
-            return output().map(task ->
-                            link().text("on").agent(json.path("host").asText(), task.agentId()))
+            return output().map(
+                            task -> link().text("on").agent(json.path("host").asText(), task.agentId()))
                     .orElseGet(this::link);
         }
 

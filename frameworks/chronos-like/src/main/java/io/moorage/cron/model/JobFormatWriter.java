@@ -65,12 +65,17 @@ public final class JobFormatWriter {
         labels.forEach((name, value) -> json.withObjectProperty("labels").put(name, value));
         json.put("priority", policy.highPriority() ? 1 : 0);
 
-        Map.of(RunVariable.LOWER_CASE_TASK_ID, "MESOS_TASK_ID", RunVariable.CHRONOS_JOB_RUN_ATTEMPT, "MOORAGE_TRY, which starts at 1")
+        Map.of(
+                        RunVariable.LOWER_CASE_TASK_ID,
+                        "MESOS_TASK_ID",
+                        RunVariable.CHRONOS_JOB_RUN_ATTEMPT,
+                        "MOORAGE_TRY, which starts at 1")
                 .entrySet()
                 .stream()
                 .filter(variable -> json.toString().contains(variable.getKey().key()))
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(variable -> lost.accept("'%s': use %s.".formatted(variable.getKey().key(), variable.getValue())));
+                .forEach(variable ->
+                        lost.accept("'%s': use %s.".formatted(variable.getKey().key(), variable.getValue())));
         policy.webhook().ifPresent(any -> lost.accept("'webhook': use 'notify', whose messages differ."));
         if (policy.async()) {
             lost.accept("'async': a run ends when its task exits.");

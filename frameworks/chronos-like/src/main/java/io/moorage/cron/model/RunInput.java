@@ -26,7 +26,8 @@ public record RunInput(String arguments, Map<String, String> parameters) {
         if (arguments.length() > LENGTH_MAX || arguments.indexOf('\0') >= 0) {
             return Optional.of("The arguments must have at most %d characters and no NUL.".formatted(LENGTH_MAX));
         }
-        if (!arguments.isEmpty() && job.batchWork().filter(work -> !work.isSingleTask()).isPresent()) {
+        if (!arguments.isEmpty()
+                && job.batchWork().filter(work -> !work.isSingleTask()).isPresent()) {
             return Optional.of("The runs of '%s' have several tasks, so they take no arguments. Use parameters instead."
                     .formatted(job.name()));
         }

@@ -47,7 +47,8 @@ class StoredWorkTest {
                 'retries':{'count':2,'timedOut':true,'lost':false,'disrupted':true}""";
 
         assertThat(work(stored))
-                .isEqualTo(work("'kind':'job','command':'x','image':'i','cpus':1,'mem':'1024MiB','timeout':'60s','retries':2"));
+                .isEqualTo(work(
+                        "'kind':'job','command':'x','image':'i','cpus':1,'mem':'1024MiB','timeout':'60s','retries':2"));
     }
 
     private static JsonNode work(String fields) {

@@ -2,12 +2,12 @@ package io.moorage.framework.model;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.ImageResolution;
 import io.moorage.api.StartReport;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.bundle.StoredImage;
-import io.moorage.api.ImageResolution;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -105,14 +105,14 @@ public final class EngineRoutes {
     void settle(Turn turn, Collection<String> changed) {
         changed.forEach(publisher::changed);
         publisher.settle(
-                turn,
-                id -> clusters.find(id).filter(any -> clusters.exists(id)).flatMap(this::workload));
+                turn, id -> clusters.find(id).filter(any -> clusters.exists(id)).flatMap(this::workload));
     }
 
     private Optional<RoutedWorkload> workload(Cluster cluster) {
         return target(cluster.definition(), clusters.spec(cluster)).flatMap(target -> {
             var ready = clusters.instances(cluster.id(), target.component().name()).stream()
-                    .filter(task -> task.ready() && Address.isValidHost(task.launch().ip()))
+                    .filter(task ->
+                            task.ready() && Address.isValidHost(task.launch().ip()))
                     .flatMap(task -> target.port(task.launch().address()).stream()
                             .map(port -> new Address(task.launch().ip(), port)))
                     .toList();

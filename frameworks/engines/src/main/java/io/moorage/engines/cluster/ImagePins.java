@@ -1,8 +1,8 @@
 package io.moorage.engines.cluster;
 
+import io.moorage.api.ImageResolution;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskStatus;
-import io.moorage.api.ImageResolution;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
 import io.moorage.framework.model.ImageTag;

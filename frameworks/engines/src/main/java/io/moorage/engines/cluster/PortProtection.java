@@ -98,7 +98,8 @@ public record PortProtection(boolean firewall, boolean closed) {
     /** Returns the variables with which a task asks the agent and the supervisor for its protection. */
     static Map<String, String> variables(Cluster cluster, ClusterSpec spec, Optional<ClusterAgent> agent) {
         var variables = new TreeMap<String, String>();
-        boolean filters = agent.stream().noneMatch(known -> known.missingRuntimes().contains(RuntimeStatus.PORT_FILTER));
+        boolean filters =
+                agent.stream().noneMatch(known -> known.missingRuntimes().contains(RuntimeStatus.PORT_FILTER));
         if (cluster.protect() || (filters && requestsFirewall(cluster, spec))) {
             variables.put(REQUEST, "true");
         }

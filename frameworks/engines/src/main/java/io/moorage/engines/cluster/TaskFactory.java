@@ -83,7 +83,8 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 .excluding(place.member().excludedAgents().keySet())
                 .build(taskId, name, place.agentId());
         var pinned = clusters.images().pin(cluster, component, task);
-        // After a stop hook, the engine's daemons have not seen SIGTERM, and would hold the task until the end of its drain.
+        // After a stop hook, the engine's daemons have not seen SIGTERM, and would hold the task until the end of its
+        // drain.
         var settings = TaskSettings.of(pinned)
                 .withStop(
                         component.program().hooks().containsKey("stop"),

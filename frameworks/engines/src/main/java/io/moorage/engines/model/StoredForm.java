@@ -36,7 +36,8 @@ public record StoredForm(JsonNode template, JsonNode definition) {
     /** Returns the cluster's copy of a template, in the format, if the definition has this value in {@code template}. */
     public Optional<JsonNode> copyOf(JsonNode named) {
         return Optional.of(template)
-                .filter(any -> !keepsOlderRecord() && definition.path("template").equals(named));
+                .filter(any ->
+                        !keepsOlderRecord() && definition.path("template").equals(named));
     }
 
     /** Records whether the cluster's definition came from the older syntax, which may replace only such a definition. */

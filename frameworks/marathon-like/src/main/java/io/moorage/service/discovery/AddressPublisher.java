@@ -94,7 +94,12 @@ public final class AddressPublisher implements EngineListener {
             var id = (due.isEmpty() ? initial : due).removeFirst();
             initial.remove(id);
             delayed.remove(id);
-            var service = state.app(id).map(app -> AppAddresses.of(state, app, home, address -> catalog.isRouted(app.definition().roles().role(), address)));
+            var service = state.app(id)
+                    .map(app -> AppAddresses.of(
+                            state,
+                            app,
+                            home,
+                            address -> catalog.isRouted(app.definition().roles().role(), address)));
             service.ifPresentOrElse(changed::add, () -> removed.add(id.value()));
             bytes += service.map(ServiceAddresses::sizeBytes).orElse(AppId.LENGTH_MAX);
         }

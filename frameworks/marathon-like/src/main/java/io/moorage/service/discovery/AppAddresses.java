@@ -59,7 +59,8 @@ final class AppAddresses {
                     .distinct()
                     .limit(ServiceAddresses.ADDRESSES_MAX / tcp.size())
                     .toList();
-            boolean published = isPublished(definition, index) || addresses.stream().anyMatch(routed);
+            boolean published =
+                    isPublished(definition, index) || addresses.stream().anyMatch(routed);
             ports.add(new ServiceAddresses.Port(
                     port.name().filter(ServiceAddresses.Port::isValidName).orElse(""),
                     owners.entrySet().stream()

@@ -93,7 +93,8 @@ record CatalogEntry(
     private static ToLongFunction<InstanceAddress> weights(
             ServiceState state, App app, List<InstanceAddress> instances) {
         var percent = app.definition().routing().canaryPercent();
-        if (percent.isEmpty() || state.stepOf(app.id()).filter(Deployment.Step::canary).isEmpty()) {
+        if (percent.isEmpty()
+                || state.stepOf(app.id()).filter(Deployment.Step::canary).isEmpty()) {
             return address -> 1;
         }
         long canaries = instances.stream()

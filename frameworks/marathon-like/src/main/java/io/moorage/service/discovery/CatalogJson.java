@@ -31,7 +31,11 @@ final class CatalogJson {
             ServiceState state, App app, Requester caller, List<Proxies.Frontend> frontends, boolean addressLists) {
         var json = write(state, app, addressLists);
         var entry = CatalogEntry.of(state, app);
-        writePublished(json.putObject("published"), app, AppAddresses.of(state, app, Optional.empty(), address -> false), caller);
+        writePublished(
+                json.putObject("published"),
+                app,
+                AppAddresses.of(state, app, Optional.empty(), address -> false),
+                caller);
         ProtectionJson.write(json, app.definition(), caller.policy());
         if (HostRoutes.ignoresPaths(app)) {
             json.put("pathLabelsIgnored", true);

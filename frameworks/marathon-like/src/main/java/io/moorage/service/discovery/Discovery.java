@@ -59,7 +59,11 @@ public final class Discovery {
     private String epoch = "";
 
     public Discovery(
-            ServiceEngine engine, RequestScaler scaler, Map<String, Blob> stored, Map<String, Blob> storedRoutes, boolean masterAwaitsWithdrawals) {
+            ServiceEngine engine,
+            RequestScaler scaler,
+            Map<String, Blob> stored,
+            Map<String, Blob> storedRoutes,
+            boolean masterAwaitsWithdrawals) {
         this.engine = engine;
         revisions = new Revisions(engine.state().apps(), engine.state().routes());
         proxies = new Proxies(stored);
@@ -95,16 +99,19 @@ public final class Discovery {
         }
         var view = engine.view(turn);
         if (call.segments().equals(List.of("certificates"))) {
-            return Answer.json(200, CatalogJson.writeCertificates(view.apps(), otherKinds(turn).toList(), turn.caller()));
+            return Answer.json(
+                    200,
+                    CatalogJson.writeCertificates(view.apps(), otherKinds(turn).toList(), turn.caller()));
         }
         if (call.segments().equals(List.of("automatic-hosts"))) {
             var apps = view.apps().stream().map(app -> CatalogEntry.of(engine.state(), app));
-            return Answer.json(200, AutomaticHosts.write(Stream.concat(apps, otherKinds(turn)).toList(), turn.caller()));
+            return Answer.json(
+                    200,
+                    AutomaticHosts.write(Stream.concat(apps, otherKinds(turn)).toList(), turn.caller()));
         }
         return AppId.parse(String.join("/", call.rest()))
                 .flatMap(id -> switch (call.resource()) {
-                    case "apps" ->
-                        view.app(id).map(app -> describe(turn, app, enforcesAddressLists(call)));
+                    case "apps" -> view.app(id).map(app -> describe(turn, app, enforcesAddressLists(call)));
                     case "similar" -> Optional.of(similar(turn, id));
                     default -> Optional.<ObjectNode>empty();
                 })
@@ -307,7 +314,8 @@ public final class Discovery {
         return scaler.addTo(json, app, turn.now());
     }
 
-    private ObjectNode page(Turn turn, String series, long known, Function<Revisions.Key, Optional<ObjectNode>> writer) {
+    private ObjectNode page(
+            Turn turn, String series, long known, Function<Revisions.Key, Optional<ObjectNode>> writer) {
         var json = JsonText.object();
         var services = json.putArray("services");
         long reached = revisions.latest();
@@ -326,7 +334,8 @@ public final class Discovery {
             engine.view(turn).apps().forEach(app -> ids.add(app.id().value()));
             published
                     .visibleTo(turn.caller())
-                    .forEach(held -> ids.add(PublishedWorkload.catalogId(held.workload().name())));
+                    .forEach(held ->
+                            ids.add(PublishedWorkload.catalogId(held.workload().name())));
         }
         return json.put("cursor", series + "." + reached).put("more", reached < revisions.latest());
     }
@@ -334,7 +343,8 @@ public final class Discovery {
     private int instanceCount(Revisions.Key key, Requester caller) {
         return key.app()
                 .map(engine.state()::instanceCount)
-                .or(() -> published.find(key.id(), caller).map(held -> (int) held.addresses().count()))
+                .or(() -> published.find(key.id(), caller).map(held ->
+                        (int) held.addresses().count()))
                 .orElse(0);
     }
 

@@ -50,9 +50,8 @@ final class IngressJson {
 
     /** A port with an invalid setting keeps its routes without instances, so that no other route gets its requests. */
     ObjectNode write() {
-        var json = JsonText.object()
-                .put("id", entry.id())
-                .put("role", entry.role().value());
+        var json =
+                JsonText.object().put("id", entry.id()).put("role", entry.role().value());
         var grants = json.putArray("grantedHosts");
         if (routes.stream().anyMatch(route -> !route.tlsSecret().isEmpty())) {
             granted.forEach(grants::add);
@@ -75,7 +74,9 @@ final class IngressJson {
             CatalogJson.writeRoutes(port.putArray("routes"), routes(index));
             var backends = port.putArray("backends");
             if (valid) {
-                instances.ofPort(index).forEach(backend -> backend.addTo(backends).put("weight", backend.weight()));
+                instances
+                        .ofPort(index)
+                        .forEach(backend -> backend.addTo(backends).put("weight", backend.weight()));
             }
         }
         return json;

@@ -61,7 +61,13 @@ record PublishedWorkload(RoutesPublished.Entry published, List<String> granted) 
         var workload = workload();
         var networking = networking();
         var routing = new Routing(
-                true, true, Optional.empty(), Optional.empty(), Optional.empty(), networking.proxyWarnings(), List.of());
+                true,
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                networking.proxyWarnings(),
+                List.of());
         return new CatalogEntry(
                 catalogId(workload.name()),
                 workload.kind(),

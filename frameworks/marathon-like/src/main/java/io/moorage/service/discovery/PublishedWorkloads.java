@@ -88,7 +88,8 @@ final class PublishedWorkloads implements EngineListener {
 
     /** Returns whether a workload in an app's role, or above it, has a route to one of the app's addresses. */
     boolean isRouted(Role role, Address address) {
-        return !routed.isEmpty() && routed.getOrDefault(address, List.of()).stream().anyMatch(role::within);
+        return !routed.isEmpty()
+                && routed.getOrDefault(address, List.of()).stream().anyMatch(role::within);
     }
 
     /** Returns the apps for which {@link #isRouted} may have changed since the last call. */
@@ -186,7 +187,8 @@ final class PublishedWorkloads implements EngineListener {
         for (var wish : new PublishedWorkload(published, List.of()).wishes()) {
             var problem = had.contains(wish) ? Optional.<String>empty() : problem(published, wish, kept);
             if (problem.isPresent()) {
-                problems.add("No requests arrive for '%s'. %s".formatted(wish.route().address(), problem.get()));
+                problems.add(
+                        "No requests arrive for '%s'. %s".formatted(wish.route().address(), problem.get()));
             } else {
                 state.routes().add(wish);
                 granted.add(PublishedWorkload.key(wish.route()));

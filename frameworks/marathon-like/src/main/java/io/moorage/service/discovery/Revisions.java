@@ -58,7 +58,8 @@ final class Revisions implements EngineListener {
         boolean fallbackChanged =
                 before.filter(Instance::workedUntilUnreachable).isPresent()
                         != after.filter(Instance::workedUntilUnreachable).isPresent();
-        if ((!was.equals(is) || fallbackChanged) && revisionsById.containsKey(instance.appId().value())) {
+        if ((!was.equals(is) || fallbackChanged)
+                && revisionsById.containsKey(instance.appId().value())) {
             changed(instance.appId());
         }
         if (after.isEmpty() || is.isPresent()) {

@@ -1,7 +1,7 @@
 package io.moorage.service.engine;
 
-import io.moorage.api.TaskStatus;
 import io.moorage.api.ImageResolution;
+import io.moorage.api.TaskStatus;
 import io.moorage.framework.model.ImageTag;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;

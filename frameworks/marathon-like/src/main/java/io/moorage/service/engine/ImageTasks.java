@@ -2,8 +2,8 @@ package io.moorage.service.engine;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.GroupMemberKind;
-import io.moorage.api.TaskInfo;
 import io.moorage.api.KeptDataRequest;
+import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSettings;
 import io.moorage.framework.model.ImageTag;
 import io.moorage.service.engine.stored.App;

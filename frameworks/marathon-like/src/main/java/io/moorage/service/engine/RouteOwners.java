@@ -55,7 +55,8 @@ public final class RouteOwners {
                                         own.route().port(),
                                         own.route().address(),
                                         visible.test(first.role())
-                                                ? "port %d of '%s'".formatted(first.route().port(), first.owner())
+                                                ? "port %d of '%s'"
+                                                        .formatted(first.route().port(), first.owner())
                                                 : "another role")))
                 .toList();
     }
@@ -121,7 +122,10 @@ public final class RouteOwners {
     }
 
     private Stream<Claim> rivals(Claim own) {
-        return byHostAndPath.getOrDefault(own.route().host(), Map.of()).getOrDefault(own.route().path(), List.of()).stream()
+        return byHostAndPath
+                .getOrDefault(own.route().host(), Map.of())
+                .getOrDefault(own.route().path(), List.of())
+                .stream()
                 .filter(other -> other.route().collidesWith(own.route()));
     }
 

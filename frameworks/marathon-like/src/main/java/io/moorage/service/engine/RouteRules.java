@@ -104,7 +104,11 @@ public final class RouteRules {
                 ? Optional.empty()
                 : Optional.of(
                         "'%s' gives host name '%s' the certificate in secret '%s' of role '%s'. A host name has one certificate; remove one of the labels."
-                                .formatted(other.owner(), route.host(), secret, other.role().value()));
+                                .formatted(
+                                        other.owner(),
+                                        route.host(),
+                                        secret,
+                                        other.role().value()));
     }
 
     /** A stored route of the same workload collides with itself, which is not an earlier conflict. */
@@ -120,6 +124,7 @@ public final class RouteRules {
                     .collect(Collectors.groupingBy(claim -> claim.route().host()));
         }
         return Stream.concat(
-                byHost.getOrDefault(host, List.of()).stream(), owners.onHost(host).filter(claim -> !claim.ofApp()));
+                byHost.getOrDefault(host, List.of()).stream(),
+                owners.onHost(host).filter(claim -> !claim.ofApp()));
     }
 }

@@ -103,17 +103,18 @@ record InstanceTab(ServiceEngine engine, App app) {
 
     private Content containers(Instance instance) {
         var cell = new Content();
-        members(instance).forEach(container -> taskOf(instance, container).ifPresent(task -> {
-            var output = new TaskOutput(task, instance.agentId());
-            cell.task(container.name(), output)
-                    .text(
-                            container.kind() == GroupMemberKind.MAIN
-                                    ? ""
-                                    : container.kind().name().toLowerCase(Locale.ROOT))
-                    .status(instance.state(task).name())
-                    .logs(output)
-                    .lineBreak();
-        }));
+        members(instance)
+                .forEach(container -> taskOf(instance, container).ifPresent(task -> {
+                    var output = new TaskOutput(task, instance.agentId());
+                    cell.task(container.name(), output)
+                            .text(
+                                    container.kind() == GroupMemberKind.MAIN
+                                            ? ""
+                                            : container.kind().name().toLowerCase(Locale.ROOT))
+                            .status(instance.state(task).name())
+                            .logs(output)
+                            .lineBreak();
+                }));
         return cell;
     }
 
@@ -152,7 +153,8 @@ record InstanceTab(ServiceEngine engine, App app) {
             return Optional.empty();
         }
         var port = definition.networking().ports().get(index);
-        var health = healthChecks(definition, index).map(check -> check.protocol().name());
+        var health =
+                healthChecks(definition, index).map(check -> check.protocol().name());
         var readiness = definition.lifecycle().rollout().readiness().stream()
                 .filter(check -> port.name().equals(Optional.of(check.portName())))
                 .map(check -> check.protocol().name());

@@ -33,10 +33,13 @@ record ServiceActions(ServiceEngine engine) {
                         .describedAs("Continue a paused or failed deployment.")
                         .unavailableWhen((turn, id) ->
                                 unless(id, Deployment::halted, "its deployment is neither paused nor failed")),
-                Action.of("retry", "Launch at once, without waiting for the delay after a failure.", (change, arguments) -> {
-                    engine.commands().resetDelay(new AppId(change.id()));
-                    return Result.done("Ended the launch delay of %s.".formatted(change.id()));
-                }),
+                Action.of(
+                        "retry",
+                        "Launch at once, without waiting for the delay after a failure.",
+                        (change, arguments) -> {
+                            engine.commands().resetDelay(new AppId(change.id()));
+                            return Result.done("Ended the launch delay of %s.".formatted(change.id()));
+                        }),
                 Action.of("promote", "Accept the canaries and replace the other instances.", (change, arguments) -> {
                             ServiceKind.require(
                                     engine.deployments().promote(change.turn(), deploymentId(change), change.force()));

@@ -60,12 +60,20 @@ record ServiceDetails(ServiceEngine engine, ServiceKind.Sources sources, Turn tu
         var spec = app.definition().spec();
         var command = spec.command().shell()
                 ? spec.command().line()
-                : String.join(" ", definition.path("args").valueStream().map(JsonNode::asText).toList());
+                : String.join(
+                        " ",
+                        definition
+                                .path("args")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList());
         var image = spec.image().map(StoredImage::abbreviate);
         if (command.isBlank()) {
             image.ifPresent(name -> report.detail("image", name));
         } else {
-            report.detail("command", command.strip() + image.map(" (in %s)"::formatted).orElse(""));
+            report.detail(
+                    "command",
+                    command.strip() + image.map(" (in %s)"::formatted).orElse(""));
         }
         report.detail("resources", ReportText.resources(spec.sizes()) + " per instance");
         for (var volume : app.definition().options().persistentVolumes()) {
@@ -115,13 +123,16 @@ record ServiceDetails(ServiceEngine engine, ServiceKind.Sources sources, Turn tu
         ProxyRoutes.printUrls(discovery, report::afterRun);
         boolean proxiedAsHttp = app.definition().networking().ports().stream()
                 .limit(1)
-                .anyMatch(port -> port.exposure().isServed() && port.exposure().proxy().http());
+                .anyMatch(port ->
+                        port.exposure().isServed() && port.exposure().proxy().http());
         engine.state().instances(app.id()).stream()
                 .filter(one -> !one.isPod() && one.state() == TaskState.TASK_RUNNING)
                 .map(Instance::place)
                 .filter(place -> !place.ports().isEmpty())
                 .findFirst()
-                .ifPresent(place -> report.afterRun(PortScheme.ofFirstPort(AppWriter.write(app.definition()), proxiedAsHttp)
-                        + (place.ip().isEmpty() ? place.host() : place.ip()) + ":" + place.ports().getFirst()));
+                .ifPresent(place ->
+                        report.afterRun(PortScheme.ofFirstPort(AppWriter.write(app.definition()), proxiedAsHttp)
+                                + (place.ip().isEmpty() ? place.host() : place.ip()) + ":"
+                                + place.ports().getFirst()));
     }
 }

@@ -245,7 +245,8 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
 
     @Override
     public Optional<Page> page(Turn turn, String id) {
-        return app(id).map(app -> new ServicePage(engine, app, turn.now()).build(sources.scaling().apply(turn, app.id())));
+        return app(id).map(app ->
+                new ServicePage(engine, app, turn.now()).build(sources.scaling().apply(turn, app.id())));
     }
 
     @Override

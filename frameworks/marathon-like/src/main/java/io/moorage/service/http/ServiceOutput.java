@@ -21,7 +21,8 @@ record ServiceOutput(ServiceEngine engine, ServiceKind.Sources sources, Turn tur
             case "tasks" -> {
                 var tasks = json.putArray("tasks");
                 view.apps(false)
-                        .forEach(app -> engine.state().instances(app.id()).forEach(one -> tasks.add(TaskJson.task(one, app))));
+                        .forEach(app ->
+                                engine.state().instances(app.id()).forEach(one -> tasks.add(TaskJson.task(one, app))));
             }
             case "deployments" -> {
                 var deployments = json.putArray("deployments");

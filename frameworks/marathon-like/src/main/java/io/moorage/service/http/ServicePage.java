@@ -154,8 +154,8 @@ record ServicePage(ServiceEngine engine, App app, Instant now) {
                                 failure.path("message").asText())));
         explanation
                 .nextTryAt()
-                .ifPresent(at ->
-                        page.advice(Content.of("The next attempt is").time(at).button(new Button("Retry now", "retry"))));
+                .ifPresent(at -> page.advice(
+                        Content.of("The next attempt is").time(at).button(new Button("Retry now", "retry"))));
         if (explanation.waiting() > 0) {
             page.waiting();
         }

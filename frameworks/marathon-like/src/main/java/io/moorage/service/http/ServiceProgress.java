@@ -44,7 +44,8 @@ final class ServiceProgress {
             suspension().filter(any -> settled()).ifPresent(any -> report.phase("suspended"));
             return;
         }
-        long unready = instances.stream().filter(one -> one.serving().noLongerReady()).count();
+        long unready =
+                instances.stream().filter(one -> one.serving().noLongerReady()).count();
         report.phase(phase())
                 .summary("%d of %d running%s%s"
                         .formatted(
@@ -97,7 +98,8 @@ final class ServiceProgress {
                 stage(),
                 notice().orElseGet(this::result));
         // A pod that restarts quickly can look ready whenever it is read.
-        if (instances.stream().filter(Instance::works).count() < desired && app.definition().isPod()) {
+        if (instances.stream().filter(Instance::works).count() < desired
+                && app.definition().isPod()) {
             rollout.uptime(Duration.ZERO);
         } else {
             instances.stream()
@@ -112,7 +114,8 @@ final class ServiceProgress {
         history.lastHealthy()
                 .ifPresent(healthy -> rollout.workedBefore(
                         healthy.isBefore(app.configVersion())
-                                ? new ServiceVersions(engine).rollbackTarget(turn, app.id().value())
+                                ? new ServiceVersions(engine)
+                                        .rollbackTarget(turn, app.id().value())
                                 : Optional.empty()));
         ProgressJson.recentFailure(engine, app)
                 .ifPresent(outcome -> rollout.failed(
@@ -210,7 +213,10 @@ final class ServiceProgress {
         }
         return "%s is running: %d of %s%s."
                 .formatted(
-                        app.id(), count("Running"), ReportText.count(desired, "instance"), checked() ? ", healthy" : "");
+                        app.id(),
+                        count("Running"),
+                        ReportText.count(desired, "instance"),
+                        checked() ? ", healthy" : "");
     }
 
     private Rollout.Exit exit(Exit exit) {
@@ -236,7 +242,9 @@ final class ServiceProgress {
 
     /** Returns whether instances have exited with code 0 and are not replaced. */
     private boolean finished() {
-        return !app.definition().everyAgent() && !asleep() && desired < app.definition().instances();
+        return !app.definition().everyAgent()
+                && !asleep()
+                && desired < app.definition().instances();
     }
 
     private boolean checked() {

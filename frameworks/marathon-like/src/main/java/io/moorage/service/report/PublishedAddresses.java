@@ -54,7 +54,8 @@ public final class PublishedAddresses {
     private static String monitoring(JsonNode protection) {
         var ports = String.join(", ", ProxyRoutes.texts(protection.path("metricsPorts")));
         var clients = Stream.concat(
-                        ProxyRoutes.texts(protection.path("monitoringRoles")).stream().map("role '%s'"::formatted),
+                        ProxyRoutes.texts(protection.path("monitoringRoles")).stream()
+                                .map("role '%s'"::formatted),
                         ProxyRoutes.texts(protection.path("monitoringAddresses")).stream())
                 .collect(Collectors.joining(", "));
         return clients.isEmpty()

@@ -59,7 +59,8 @@ final class ChildRouter {
                     child.kind(),
                     child.toRequest(trusted),
                     response -> results.accept(new IoEvent.HttpResponded(child.id(), response)));
-        } else if (call instanceof IoCall.CallKind(var id, var request) && server(request.path()).isPresent()) {
+        } else if (call instanceof IoCall.CallKind(var id, var request)
+                && server(request.path()).isPresent()) {
             var kind = request.path().substring(SchedulerDescription.WORKLOADS_PATH.length() + 1);
             send(kind, request, response -> results.accept(new IoEvent.HttpResponded(id, response)));
             return true;

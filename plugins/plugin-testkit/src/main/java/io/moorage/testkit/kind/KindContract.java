@@ -262,7 +262,11 @@ public abstract class KindContract {
     private List<String> runningTasks() {
         var report = report();
         var run = report.path("latestRun");
-        var runPath = "%s/%s/%s".formatted(SchedulerDescription.WORKLOADS_PATH, run.path("kind").asText(), run.path("id").asText());
+        var runPath = "%s/%s/%s"
+                .formatted(
+                        SchedulerDescription.WORKLOADS_PATH,
+                        run.path("kind").asText(),
+                        run.path("id").asText());
         return (run.isObject() ? request("GET", runPath, "").json() : report)
                 .path("tasks")
                 .valueStream()

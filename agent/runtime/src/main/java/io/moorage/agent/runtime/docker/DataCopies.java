@@ -2,8 +2,8 @@ package io.moorage.agent.runtime.docker;
 
 import io.moorage.agent.runtime.docker.DataCopy.Directory;
 import io.moorage.agent.runtime.docker.DataCopy.Stage;
-import io.moorage.api.TaskId;
 import io.moorage.api.KeptDataRequest;
+import io.moorage.api.TaskId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

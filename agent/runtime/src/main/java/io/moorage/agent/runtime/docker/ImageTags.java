@@ -1,8 +1,8 @@
 package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.model.AuthConfig;
-import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.ImageResolution;
+import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

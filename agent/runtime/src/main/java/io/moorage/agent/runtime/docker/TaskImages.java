@@ -2,9 +2,9 @@ package io.moorage.agent.runtime.docker;
 
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
+import io.moorage.api.ImageResolution;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.ImageResolution;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -11,6 +11,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.KeptDataRequest;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
@@ -18,7 +19,6 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSettings;
 import io.moorage.api.TemporaryMount;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.KeptDataRequest;
 import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -364,8 +364,7 @@ class KeptDataTest {
         return task(image, line, request(List.of(), List.of()), List.of());
     }
 
-    private ContainerConfig task(
-            String image, String line, TaskSettings settings, List<ContainerInfo.Volume> volumes) {
+    private ContainerConfig task(String image, String line, TaskSettings settings, List<ContainerInfo.Volume> volumes) {
         var id = UUID.randomUUID().toString();
         var task = TaskInfo.builder(new TaskId(id), new AgentId("a"))
                 .resources(Resources.of(0.1, 64, 0))

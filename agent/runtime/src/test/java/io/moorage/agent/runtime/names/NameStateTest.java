@@ -83,8 +83,8 @@ class NameStateTest {
         book.change(List.of(service("/red/web", RED), service("/red/api", RED)), List.of());
         var web = new ContainerId("web");
         var names = new TreeMap<>(Map.of("api", "/red/api", "theirs", "/blue/db"));
-        var aliases =
-                Aliases.of(new ImageSettings(false, false, List.of(), List.of(), names, Optional.of(hidden)), "/red/web");
+        var aliases = Aliases.of(
+                new ImageSettings(false, false, List.of(), List.of(), names, Optional.of(hidden)), "/red/web");
         state.change(web, RED, task -> task.withAliases(aliases).withCaller(new Network(7, "/net")));
         hosts = state.copyHostsFile(web, RED, directory.resolve("original"));
         var expected = Stream.of("api.red.moorage", "web.red.moorage", outside)

@@ -60,6 +60,7 @@ final class HostNames {
             aliases.remove(service.name());
         }
         hostname.filter(any -> ownHostName).ifPresent(aliases::remove);
-        aliases.forEach((name, id) -> service.docker().withObjectProperty("aliases").put(name, id));
+        aliases.forEach(
+                (name, id) -> service.docker().withObjectProperty("aliases").put(name, id));
     }
 }

@@ -128,11 +128,11 @@ final class FileConversion {
         var json = definition.json().deepCopy();
         var passed = definition.has(Definition.Trait.PASSES_VARIABLES) ? json.remove("passEnv") : null;
         // In the older syntax, the master reads only an environment that the CLI has resolved.
-        var python = definition.notation() == OlderKind.BATCH
-                ? json.remove(PythonSpec.NAME)
-                : null;
+        var python = definition.notation() == OlderKind.BATCH ? json.remove(PythonSpec.NAME) : null;
         var directories = new HashMap<String, String>();
-        for (var holder : definition.has(Definition.Trait.UPLOADS_FILES) ? Definition.localWorkdirs(json) : List.<ObjectNode>of()) {
+        for (var holder : definition.has(Definition.Trait.UPLOADS_FILES)
+                ? Definition.localWorkdirs(json)
+                : List.<ObjectNode>of()) {
             var path = holder.get(SharedFields.WORKDIR).asText();
             var standIn = BundleManifest.idOf(UUID.nameUUIDFromBytes(path.getBytes(StandardCharsets.UTF_8))
                     .toString()

@@ -16,7 +16,8 @@ public final class SubmissionOrder {
     private SubmissionOrder() {}
 
     /** {@code error} creates the exception for a definition and a cause. */
-    public static List<Definition> sort(List<Definition> definitions, BiFunction<Definition, String, RuntimeException> error) {
+    public static List<Definition> sort(
+            List<Definition> definitions, BiFunction<Definition, String, RuntimeException> error) {
         var remaining = new LinkedHashMap<Key, Definition>();
         for (var definition : definitions) {
             var earlier = remaining.put(new Key(definition), definition);

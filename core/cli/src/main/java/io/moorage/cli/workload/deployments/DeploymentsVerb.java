@@ -28,7 +28,8 @@ public final class DeploymentsVerb extends AskingVerb {
         })) {
             var steps = kind.entries("deployments");
             var own = json() && !steps.isEmpty() ? kind.output("deployments", "") : Optional.<ObjectNode>empty();
-            rows.addAll(own.map(output -> Json.elements(output.path("deployments"))).orElse(steps));
+            rows.addAll(
+                    own.map(output -> Json.elements(output.path("deployments"))).orElse(steps));
             for (var step : steps) {
                 table.row(
                         step.path("workload").asText(),

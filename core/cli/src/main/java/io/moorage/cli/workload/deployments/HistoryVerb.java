@@ -54,7 +54,8 @@ public final class HistoryVerb extends AskingVerb {
         versions.stream()
                 .filter(version -> version.has("failure"))
                 .findFirst()
-                .ifPresent(version -> say("Latest failure: " + version.get("failure").asText()));
+                .ifPresent(version ->
+                        say("Latest failure: " + version.get("failure").asText()));
         return ExitCode.OK;
     }
 

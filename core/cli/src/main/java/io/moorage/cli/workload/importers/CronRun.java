@@ -62,7 +62,8 @@ record CronRun(Verb verb, MasterClient master, Definition definition, Map<String
     public JsonNode await() {
         var report = KindClient.at(master, definition.kindName()).get(definition.id());
         var job = report.json();
-        verb.say("Saved job '%s'. %s".formatted(definition.id(), job.path("message").asText()));
+        verb.say("Saved job '%s'. %s"
+                .formatted(definition.id(), job.path("message").asText()));
         if (job.at("/status/nextSlots").isEmpty()) {
             warnIfScheduled(job.path("definition"));
         }

@@ -2,7 +2,6 @@ package io.moorage.cli.workload.importers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.MasterClient;
-import java.util.List;
 import java.util.Optional;
 
 /** An app as Marathon's API shows it. */

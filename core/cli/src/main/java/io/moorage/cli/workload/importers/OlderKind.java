@@ -58,12 +58,11 @@ public enum OlderKind implements Notation {
         boolean namesKind = json.path("kind").isTextual();
         var name = namesKind ? json.get("kind").asText() : label();
         var idField = (this == CRON && (json.has("name") || !namesKind)) ? "name" : "id";
-        var prerequisites =
-                switch (this) {
-                    case CRON -> Json.texts(json.path("parents"));
-                    case BATCH -> Json.texts(json.path("after"));
-                    case SERVICE, POD, OTHER -> List.<String>of();
-                };
+        var prerequisites = switch (this) {
+            case CRON -> Json.texts(json.path("parents"));
+            case BATCH -> Json.texts(json.path("after"));
+            case SERVICE, POD, OTHER -> List.<String>of();
+        };
         var traits = traits(json);
         // The routes of Marathon and Chronos ignore the shared fields, such as 'workdir'.
         if (namesKind || this == BATCH) {

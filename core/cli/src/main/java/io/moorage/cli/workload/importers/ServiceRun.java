@@ -65,7 +65,8 @@ final class ServiceRun implements AppSubmission {
                     .formatted(id));
         }
         var diff = plan.map(known -> FieldDiff.ofDryRun(known, definition.json()))
-                .orElseGet(() -> FieldDiff.between(current.map(MarathonApp::json).orElse(Json.object()), definition.json()));
+                .orElseGet(() ->
+                        FieldDiff.between(current.map(MarathonApp::json).orElse(Json.object()), definition.json()));
         var cluster = Cluster.read(master);
         var wanted = merged();
         never = cluster.neverFits(wanted);
@@ -106,12 +107,14 @@ final class ServiceRun implements AppSubmission {
             var created = sent ? MarathonApp.find(master, id) : Optional.<MarathonApp>empty();
             sent = true;
             response = created.map(MarathonApp::json)
-                    .orElseGet(() -> check(master.post("/v2/apps", Optional.of(definition.json()))).json());
+                    .orElseGet(() -> check(master.post("/v2/apps", Optional.of(definition.json())))
+                            .json());
             printSubmitted();
         } else {
             var plan = dryRun();
             var query = "?partialUpdate=%b&force=%b".formatted(!request.replace(), options.force());
-            response = check(master.put(MarathonApp.path(id) + query, definition.json())).json();
+            response = check(master.put(MarathonApp.path(id) + query, definition.json()))
+                    .json();
             printSubmitted();
             plan.ifPresent(this::printRetained);
         }
@@ -183,7 +186,8 @@ final class ServiceRun implements AppSubmission {
                 definition,
                 "Cannot deploy '%s' from '%s'.".formatted(id, definition.file()),
                 answer.conflict() && answer.json().has("deployments")
-                        ? "Wait for the current deployment ('moor describe %s'), or override it with --force.".formatted(id)
+                        ? "Wait for the current deployment ('moor describe %s'), or override it with --force."
+                                .formatted(id)
                         : "Fix the file and retry.");
     }
 
@@ -222,7 +226,9 @@ final class ServiceRun implements AppSubmission {
             return "No changes.";
         }
         if (FieldDiff.replaces(diff)) {
-            return "Would replace %s.".formatted(Words.count(current.get().json().path("tasksRunning").asInt(), "running instance"));
+            return "Would replace %s."
+                    .formatted(Words.count(
+                            current.get().json().path("tasksRunning").asInt(), "running instance"));
         }
         int more = instances - current.get().instances();
         if (more == 0) {

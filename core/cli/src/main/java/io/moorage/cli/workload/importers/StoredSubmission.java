@@ -36,7 +36,8 @@ final class StoredSubmission implements Submission {
     @Override
     public void submit() {
         send(false);
-        var command = "moor batch dispatch %s %s".formatted(id, stored.path("usage").asText());
+        var command =
+                "moor batch dispatch %s %s".formatted(id, stored.path("usage").asText());
         request.verb().say("%s %s. Run it with: %s".formatted(created() ? "Stored" : "Updated", id, command.strip()));
     }
 

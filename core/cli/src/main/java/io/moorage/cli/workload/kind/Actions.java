@@ -11,7 +11,9 @@ public record Actions(KindClient kind, String id) {
     public static Actions supporting(MasterClient master, Workload workload, String command) {
         if (!(workload instanceof SingleTask)) {
             var actions = new Actions(
-                    workload instanceof WorkloadReport report ? report.client() : KindClient.named(master, workload.kind()),
+                    workload instanceof WorkloadReport report
+                            ? report.client()
+                            : KindClient.named(master, workload.kind()),
                     workload.id());
             if (actions.declared()
                     .path("actions")

@@ -47,7 +47,8 @@ record Description(Verb verb, WorkloadReport report) {
                 .forEach(note -> verb.say("  " + note));
         if (json.has("summary")) {
             // The first reason repeats the summary.
-            var reasons = rollout.map(known -> known.reasonsBeside(causes).stream().skip(1).toList())
+            var reasons = rollout.map(known ->
+                            known.reasonsBeside(causes).stream().skip(1).toList())
                     .orElse(List.of());
             causes.before(reasons).forEach(sentence -> field("reason", sentence));
         }
@@ -113,7 +114,8 @@ record Description(Verb verb, WorkloadReport report) {
             var cells = Json.texts(row).stream()
                     .map(cell -> Listing.cell(cell, verb.now()))
                     .toArray(String[]::new);
-            agentName.filter(any -> !cells[agentColumn].isEmpty())
+            agentName
+                    .filter(any -> !cells[agentColumn].isEmpty())
                     .ifPresent(name -> cells[agentColumn] = name.apply(cells[agentColumn]));
             table.row(cells);
         }
@@ -150,7 +152,8 @@ record Description(Verb verb, WorkloadReport report) {
                 .filter(problem -> problem.path("title").asText().matches("\\w+ " + Pattern.quote(quoted) + " .*"))
                 .forEach(problem -> field(
                         "left data",
-                        problem.path("title").asText() + ". " + problem.path("message").asText()));
+                        problem.path("title").asText() + ". "
+                                + problem.path("message").asText()));
     }
 
     private static void certificates(MasterClient master, String id, BiConsumer<String, String> field) {

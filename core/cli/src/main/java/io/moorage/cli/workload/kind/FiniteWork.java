@@ -59,9 +59,11 @@ public final class FiniteWork implements NativeRun.Outcome {
     public void unchanged(String id) {
         var ended = ended(id);
         earlier = ended.filter(work -> !holdsBack(work));
-        ended.filter(this::holdsBack).ifPresent(work -> request.verb()
-                .say("%s failed%s, and other work waits for it. Retrying %s."
-                        .formatted(id, atEnd(work.json()), Words.count(retry(kind, id, Json.object()), "task"))));
+        ended.filter(this::holdsBack)
+                .ifPresent(work -> request.verb()
+                        .say("%s failed%s, and other work waits for it. Retrying %s."
+                                .formatted(
+                                        id, atEnd(work.json()), Words.count(retry(kind, id, Json.object()), "task"))));
     }
 
     @Override

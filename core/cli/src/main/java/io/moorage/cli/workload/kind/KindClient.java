@@ -162,7 +162,8 @@ public record KindClient(MasterClient master, String name, String plugin, String
 
     /** Returns the report with every running task. */
     WorkloadReport withAllTasks(String id) {
-        var answer = master.get(path(id) + "?allTasks=true").orFail("Cannot read '%s'.".formatted(reference(id)), REMEDY);
+        var answer =
+                master.get(path(id) + "?allTasks=true").orFail("Cannot read '%s'.".formatted(reference(id)), REMEDY);
         return new WorkloadReport(this, answer.json());
     }
 
@@ -209,9 +210,7 @@ public record KindClient(MasterClient master, String name, String plugin, String
     }
 
     private JsonNode changed(Answer answer, String action, String id) {
-        return answer.orFail(
-                        "Cannot %s '%s'.".formatted(action, reference(id)),
-                        remedy(answer, id))
+        return answer.orFail("Cannot %s '%s'.".formatted(action, reference(id)), remedy(answer, id))
                 .json();
     }
 

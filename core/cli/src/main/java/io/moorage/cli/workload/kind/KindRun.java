@@ -111,12 +111,12 @@ public final class KindRun implements Submission {
 
     /** Returns the report once the deployment that the workload shares with others has ended, unless detached. */
     public JsonNode awaitDeployment() throws InterruptedException {
-        return RolloutFollower.followChange(verb, kind.get(id), request.options()).stableJson();
+        return RolloutFollower.followChange(verb, kind.get(id), request.options())
+                .stableJson();
     }
 
     /** Follows a submitted workload by its report, unless detached. */
-    public static JsonNode await(RunRequest request, KindClient kind, String id)
-            throws InterruptedException {
+    public static JsonNode await(RunRequest request, KindClient kind, String id) throws InterruptedException {
         var verb = request.verb();
         if (request.options().detach()) {
             request.printDetached(kind.reference(id));

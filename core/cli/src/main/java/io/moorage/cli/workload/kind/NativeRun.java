@@ -82,8 +82,7 @@ public final class NativeRun implements Submission {
         if (!definition.has(Definition.Trait.PATH_ID) && omitPending(json, after)) {
             after.forEach(restored.putArray("after")::add);
         }
-        if (json.path("schedule") instanceof ObjectNode schedule
-                && omitPending(schedule, definition.prerequisites())) {
+        if (json.path("schedule") instanceof ObjectNode schedule && omitPending(schedule, definition.prerequisites())) {
             restored.set("schedule", complete().path("schedule"));
             if (!schedule.has("after")) {
                 schedule.put("at", "@daily");
@@ -163,7 +162,8 @@ public final class NativeRun implements Submission {
         verb.say((created ? "Created %s." : changed ? "Updated %s." : "%s is unchanged.").formatted(reference()));
         printWarnings();
         droppedSchedule().ifPresent(scheduled -> {
-            scheduled.delete(id())
+            scheduled
+                    .delete(id())
                     .orFail("Cannot remove the schedule of '%s'.".formatted(id()), "Fix the error above and retry.");
             verb.say("Removed %s, because the file has no schedule any more.".formatted(scheduled.reference(id())));
         });
@@ -182,7 +182,11 @@ public final class NativeRun implements Submission {
     public JsonNode await() throws InterruptedException {
         var role = response.path("role").asText("*");
         var submitted = new Submitted(
-                kind, id(), response.path("created").asBoolean(), changed, complete().put("role", role));
+                kind,
+                id(),
+                response.path("created").asBoolean(),
+                changed,
+                complete().put("role", role));
         var result = response.has("version") ? awaitRollout(submitted) : outcome.await(submitted);
         VolumeNotes.ofDefinition(verb, kind.master(), role, definition.json()).warnOfProblems();
         return result;
@@ -223,7 +227,8 @@ public final class NativeRun implements Submission {
         var complete = submitted.complete();
         // A check shows sooner than the watch whether a task works.
         boolean checked = Definition.tasks(complete).stream()
-                .anyMatch(task -> task.path("health").isObject() || task.path("ready").isObject());
+                .anyMatch(task ->
+                        task.path("health").isObject() || task.path("ready").isObject());
         var watch = request.requestedWatch().orElse(checked || !changed ? Duration.ZERO : request.watch());
         var options = Units.duration(complete.at("/update/timeout").asText())
                 .filter(deadline -> changed && !submitted.created())

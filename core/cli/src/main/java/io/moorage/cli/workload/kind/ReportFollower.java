@@ -101,7 +101,8 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
     @Override
     protected void pause() throws InterruptedException {
         // Short work is seen to end soon, and long work is not asked too often.
-        Thread.sleep(finite ? Duration.ofMillis(Math.clamp(since(startedAt).toMillis() / 4, 50, 1_000)) : POLL_INTERVAL);
+        Thread.sleep(
+                finite ? Duration.ofMillis(Math.clamp(since(startedAt).toMillis() / 4, 50, 1_000)) : POLL_INTERVAL);
     }
 
     /** The counts of finite work can change with every poll. They are printed once a second, and after a minute less often. */

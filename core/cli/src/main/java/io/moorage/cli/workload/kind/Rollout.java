@@ -37,7 +37,8 @@ public record Rollout(JsonNode json) {
     }
 
     static String sentence(JsonNode exit) {
-        var task = Task.name(exit.path("id").asText()) + " on " + exit.path("host").asText();
+        var task =
+                Task.name(exit.path("id").asText()) + " on " + exit.path("host").asText();
         var message = exit.path("message").asText();
         if (exit.path("failedCheck").asBoolean()) {
             return task + " was " + message.replaceFirst("^K", "k");

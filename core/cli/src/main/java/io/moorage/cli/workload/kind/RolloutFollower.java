@@ -63,7 +63,8 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
         earlier.ifPresent(report -> {
             report.placedTasks().forEach(task -> printedStages.put(task.id(), stage(task)));
             rollout(report).exits().stream()
-                    .filter(exit -> !goal.changed() || exit.path("version").asText().compareTo(version) < 0)
+                    .filter(exit ->
+                            !goal.changed() || exit.path("version").asText().compareTo(version) < 0)
                     .forEach(exit -> knownExits.add(key(exit)));
         });
     }
@@ -92,8 +93,8 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
             request.printDetached(current.name());
             return current;
         }
-        try (var follower =
-                new RolloutFollower(verb, kind, id, earlier, goal, request.options().timeout())) {
+        try (var follower = new RolloutFollower(
+                verb, kind, id, earlier, goal, request.options().timeout())) {
             var after = follower.await();
             verb.say(result(after));
             if (!verb.json()) {
@@ -107,7 +108,8 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
     private void printAddresses(Verb verb, WorkloadReport after) {
         new Outage(kind.master(), timeout, verb::say)
                 .bridge(() -> kind.findWithDetails(id))
-                .ifPresent(detailed -> Json.texts(detailed.json().path("afterRun")).forEach(verb::say));
+                .ifPresent(
+                        detailed -> Json.texts(detailed.json().path("afterRun")).forEach(verb::say));
         if (rollout(after).json().path("result").asText().isEmpty()) {
             after.usage().forEach(verb::say);
         }
@@ -150,7 +152,8 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
         // 'moor run' follows the other workloads of a deployment next, and reports their failures under their own IDs.
         boolean settled = rollout.isAt(submitted ? "SETTLED|OWN_STEP_DONE" : "SETTLED");
         long watchMillis = goal.watch().toMillis();
-        if (rollout.isAt("ON_HOLD") || (settled && rollout.json().path("uptimeMillis").asLong(watchMillis) >= watchMillis)) {
+        if (rollout.isAt("ON_HOLD")
+                || (settled && rollout.json().path("uptimeMillis").asLong(watchMillis) >= watchMillis)) {
             return Step.DONE;
         }
         if (exitsSeen >= Math.max(EXITS_MAX, rollout.json().has("workedBefore") ? goal.rollbackAfter() + 1 : 0)) {
@@ -168,8 +171,9 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
                         + " No progress for %s.".formatted(Words.duration(timeout))
                         + lastLines(report),
                 rollback(report)
-                        .orElse("It will start when possible. Run 'moor explain %1$s' to see why it is waiting, or 'moor rm %1$s' to remove it."
-                                .formatted(report.name())));
+                        .orElse(
+                                "It will start when possible. Run 'moor explain %1$s' to see why it is waiting, or 'moor rm %1$s' to remove it."
+                                        .formatted(report.name())));
     }
 
     @Override
@@ -286,6 +290,7 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
     /** A report without a rollout has settled once it is ready. */
     private static Rollout rollout(WorkloadReport report) {
         return report.rollout()
-                .orElseGet(() -> new Rollout(Json.object().put("stage", report.state().equals("ready") ? "SETTLED" : "")));
+                .orElseGet(() ->
+                        new Rollout(Json.object().put("stage", report.state().equals("ready") ? "SETTLED" : "")));
     }
 }

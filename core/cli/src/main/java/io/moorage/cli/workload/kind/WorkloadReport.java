@@ -155,7 +155,9 @@ public final class WorkloadReport implements Workload {
 
     /** Returns what a command prints as JSON: the kind's own output, or else this report. */
     public JsonNode output(Verb verb, String command) {
-        return verb.json() ? client.output(command, id()).map(JsonNode.class::cast).orElseGet(this::stableJson) : json;
+        return verb.json()
+                ? client.output(command, id()).map(JsonNode.class::cast).orElseGet(this::stableJson)
+                : json;
     }
 
     /** Returns the report without the rollout, which changes with every read. */
@@ -164,7 +166,8 @@ public final class WorkloadReport implements Workload {
     }
 
     private boolean scalable() {
-        return list("components").stream().anyMatch(part -> part.path("scalable").asBoolean());
+        return list("components").stream()
+                .anyMatch(part -> part.path("scalable").asBoolean());
     }
 
     /** Returns the tasks whose kind reports their host and health. */
@@ -238,7 +241,8 @@ public final class WorkloadReport implements Workload {
                 result.path("summary").asText("'%s' has failed.".formatted(label())),
                 result.path("cause").asText(progress())
                         + json.optional("failureLog")
-                                .map(log -> Sandbox.of(client.master(), framework, log).lastLines())
+                                .map(log -> Sandbox.of(client.master(), framework, log)
+                                        .lastLines())
                                 .orElse(""),
                 result.path("remedy").asText("Read the output with 'moor logs %s --stderr'.".formatted(label())));
     }
@@ -302,7 +306,9 @@ public final class WorkloadReport implements Workload {
         var output = (ObjectNode) (qualified ? json : output(verb, "explain"));
         verb.say(name() + ": " + (json.has("summary") ? headline() : summary()));
         var causes = printer.causes(kind(), id(), output);
-        rollout().ifPresentOrElse(known -> explain(printer, known.reasonsBeside(causes), output), () -> explain(printer));
+        rollout()
+                .ifPresentOrElse(
+                        known -> explain(printer, known.reasonsBeside(causes), output), () -> explain(printer));
         verb.answer(output);
     }
 
@@ -355,7 +361,8 @@ public final class WorkloadReport implements Workload {
         var result = client.scale(id(), component, count, options.force());
         Json.texts(result.path("warnings")).forEach(verb::warn);
         if (replacesTasks()) {
-            verb.say("Scaled %s from %d to %d.".formatted(name(), json.path("desired").asInt(), count));
+            verb.say("Scaled %s from %d to %d."
+                    .formatted(name(), json.path("desired").asInt(), count));
             var scaled = RolloutFollower.followChange(verb, this, options);
             verb.answer(qualified ? scaled.stableJson() : scaled.output(verb, "run"));
             return;

@@ -123,8 +123,7 @@ public final class BatchVerb extends AskingVerb {
         var commands = new KindCommands(this, KindClient.at(master(), "batch"));
         id = id.map(commands::withoutPrefix);
         switch (action) {
-            case list ->
-                commands.list("jobs", "No batch jobs. Submit one with 'moor run FILE'.");
+            case list -> commands.list("jobs", "No batch jobs. Submit one with 'moor run FILE'.");
             case status -> status(commands);
             case results -> results(jobs);
             case retry -> retry(commands.kind());

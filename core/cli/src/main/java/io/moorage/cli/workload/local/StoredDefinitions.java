@@ -53,8 +53,10 @@ record StoredDefinitions(MasterClient master) {
 
     static Table table(List<JsonNode> definitions) {
         var table = new Table("STORED", "ROLE", "PARAMETERS");
-        definitions.forEach(stored ->
-                table.row(stored.path("id").asText(), stored.path("role").asText(), stored.path("usage").asText()));
+        definitions.forEach(stored -> table.row(
+                stored.path("id").asText(),
+                stored.path("role").asText(),
+                stored.path("usage").asText()));
         return table;
     }
 

@@ -71,8 +71,7 @@ record PythonJobs(ObjectNode definition, ObjectNode task, String role) {
         var job = job("install", "python --version >" + INSTALLED);
         job.set(PythonSpec.NAME, python);
         job.withObjectProperty("env").put(PythonEnvironment.TRIAL_VARIABLE, "true");
-        boolean hasParts = task.equals(definition)
-                && (Definition.tasks(task).size() > 1 || task.has("template"));
+        boolean hasParts = task.equals(definition) && (Definition.tasks(task).size() > 1 || task.has("template"));
         field("mem").ifPresent(mem -> job.set("mem", mem));
         return hasParts && !job.has("mem") ? job.put("mem", PARTS_MEM) : job;
     }

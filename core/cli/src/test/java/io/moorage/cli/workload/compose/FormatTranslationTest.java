@@ -223,8 +223,7 @@ class FormatTranslationTest {
                 networks: {edge: {external: true}, front: , back: }
                 """);
 
-        assertThat(translation.field("web", "/image/aliases"))
-                .isEqualTo("{a:/p/api,api:/p/api,auth:/q/auth}");
+        assertThat(translation.field("web", "/image/aliases")).isEqualTo("{a:/p/api,api:/p/api,auth:/q/auth}");
     }
 
     @Test

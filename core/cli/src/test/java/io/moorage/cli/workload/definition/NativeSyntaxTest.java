@@ -79,7 +79,9 @@ class NativeSyntaxTest {
     void shouldReadOlderDocumentsOfTheSameFileAsBefore() {
         var definitions = parse(WEB + "CMD: x\n---\nid: old\ncmd: echo ${var.A}\n");
 
-        assertThat(definitions).extracting(definition -> OlderKind.of(definition).isEmpty()).containsExactly(true, false);
+        assertThat(definitions)
+                .extracting(definition -> OlderKind.of(definition).isEmpty())
+                .containsExactly(true, false);
         assertThat(warnings).singleElement().asString().contains("as text");
     }
 

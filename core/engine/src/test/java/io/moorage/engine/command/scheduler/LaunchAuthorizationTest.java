@@ -97,14 +97,16 @@ class LaunchAuthorizationTest {
         var timer = new FakeFramework(scene, "timer").in("blue");
         timer.subscribe();
         timer.call(new SchedulerCall.Suppress(Set.of()));
-        timer.call(new SchedulerCall.DeclareStored(HostAccess.of(RED, task("root")).toList()));
+        timer.call(
+                new SchedulerCall.DeclareStored(HostAccess.of(RED, task("root")).toList()));
         var info = scene.state().live().framework(timer.id()).orElseThrow().info();
-        var labels = new TreeMap<>(Map.of(PluginLabels.RUNS_IN, plugin.pluginId().value()));
+        var labels =
+                new TreeMap<>(Map.of(PluginLabels.RUNS_IN, plugin.pluginId().value()));
         assertThat(launches("root")).isFalse();
 
-        timer.call(new SchedulerCall.UpdateFramework(info.with(new FrameworkProfile(info.profile().checkpoint(), labels))));
+        timer.call(new SchedulerCall.UpdateFramework(
+                info.with(new FrameworkProfile(info.profile().checkpoint(), labels))));
         timer.call(new SchedulerCall.Suppress(Set.of()));
-        
 
         assertThat(launches("root")).isTrue();
         assertThat(launches("later")).isFalse();

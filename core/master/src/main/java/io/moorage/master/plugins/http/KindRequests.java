@@ -41,8 +41,7 @@ public record KindRequests(PluginHost plugins, Authority authority, PendingRespo
                     "'%s' is not authorized to make changes through plugin '%s'."
                             .formatted(given.principal().orElse("anonymous"), name)));
         }
-        var caller = new Requester(
-                given.principal(), given.roles(), policy, given.users());
+        var caller = new Requester(given.principal(), given.roles(), policy, given.users());
         return responses.ask(
                 target,
                 new Request(

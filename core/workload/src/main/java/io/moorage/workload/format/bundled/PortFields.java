@@ -16,31 +16,30 @@ public final class PortFields {
     private static final int PORTS_MAX = 99;
 
     private static final Field ROUTE = Field.object(
-                            "routes",
-                            "The host names, each with an optional path, whose HTTP requests the proxies send to the port.",
-                            Field.text("match", "A host name with an optional path, such as example.org/api.")
-                                    .required(),
-                            Field.text("strip", "A prefix that the proxy removes from the path, such as /api."))
-                    .shortFor("match");
+                    "routes",
+                    "The host names, each with an optional path, whose HTTP requests the proxies send to the port.",
+                    Field.text("match", "A host name with an optional path, such as example.org/api.")
+                            .required(),
+                    Field.text("strip", "A prefix that the proxy removes from the path, such as /api."))
+            .shortFor("match");
 
     private static final List<Field> PROXY = List.of(
             Field.text("certificate", "The name of the secret with the certificate and key for the routes."),
-                    Field.flag("acme", "Whether Traefik orders certificates for the routes."),
-                    Field.flag("redirect", "Whether HTTP is redirected to HTTPS once the host name has a certificate.")
-                            .byDefault(true),
-                    Field.text("allow", "The addresses or networks of the only clients that may connect.")
-                            .list(100),
-                    Field.text("login", "A password that Traefik requires, as REALM:USER:HASH."),
-                    Field.flag("sticky", "Whether Traefik keeps a browser on one instance."),
-                    Field.flag("http2", "Whether Traefik uses HTTP/2 to the instances, as gRPC needs."),
-                    Field.choice(
-                            "mode",
-                            List.of("http", "tcp"),
-                            "Whether the published port balances requests or connections. If omitted, it is http with routes, and else tcp."),
-                    Field.text("groups", "The groups of proxies that serve the port.")
-                            .list(64),
-                    Field.flag("traefik", "Whether Traefik opens the published port, and not only 'moor proxy'.")
-                            .byDefault(true));
+            Field.flag("acme", "Whether Traefik orders certificates for the routes."),
+            Field.flag("redirect", "Whether HTTP is redirected to HTTPS once the host name has a certificate.")
+                    .byDefault(true),
+            Field.text("allow", "The addresses or networks of the only clients that may connect.")
+                    .list(100),
+            Field.text("login", "A password that Traefik requires, as REALM:USER:HASH."),
+            Field.flag("sticky", "Whether Traefik keeps a browser on one instance."),
+            Field.flag("http2", "Whether Traefik uses HTTP/2 to the instances, as gRPC needs."),
+            Field.choice(
+                    "mode",
+                    List.of("http", "tcp"),
+                    "Whether the published port balances requests or connections. If omitted, it is http with routes, and else tcp."),
+            Field.text("groups", "The groups of proxies that serve the port.").list(64),
+            Field.flag("traefik", "Whether Traefik opens the published port, and not only 'moor proxy'.")
+                    .byDefault(true));
 
     /** The fields {@code routes} and {@code proxy} of the kinds other than services. */
     public static final List<Field> ROUTES = List.of(
