@@ -32,8 +32,10 @@ class PluginZipTest {
     @Test
     void shouldTakeItsOwnExample() throws IOException {
         var host = new SchedulerHost(new CronSchedulerFactory(), 1);
+        var batch = new FakeBatch(host);
         var body = Files.readString(Path.of("../../examples/nightly.json"));
         var taken = host.requestExactly("PUT", "/moorage/v1/workloads/cron", body);
         assertThat(taken.status()).as(taken.body().toUtf8()).isEqualTo(201);
+        assertThat(batch.running()).isEmpty();
     }
 }
