@@ -52,7 +52,11 @@ public abstract class KindContract {
 
     /** Called after the workload is created. Returns when its tasks run. */
     protected void awaitTasks() {
-        await("a running task", () -> !runningTasks().isEmpty() && isAtRest());
+        await(
+                "the tasks",
+                () -> !runningTasks().isEmpty()
+                        && isAtRest()
+                        && !report().path("state").asText().equals("WAITING"));
     }
 
     /** Runs an action on the workload. */
