@@ -15,12 +15,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Requests through a real proxy to a job, an engine and an installed plugin's kind. */
 @Tag("python")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 class RoutesOfAllKindsEndToEndTest {
     private static final String SERVER =
             "mkdir -p www && cd www && echo %s >index.html && exec python3 -m http.server %s";
