@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.StartReport;
@@ -408,7 +409,7 @@ class ScheduledWorkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10m,FAILED", "never,"})
+    @CsvSource({"10m,LOST", "never,"})
     void shouldGiveUpASingleTaskAfterTheStatedTime(String lostAfter, @Nullable String outcome) {
         apply("'kind':'job','command':'x','lostAfter':'%s','schedule':'R1//PT1H'".formatted(lostAfter));
 
@@ -416,6 +417,35 @@ class ScheduledWorkTest {
         after(660);
 
         assertThat(history("outcome")).isEqualTo(Stream.ofNullable(outcome).toList());
+    }
+
+    @Test
+    void shouldKeepTheTaskHostAndExitCodeOfEachRunOfASingleTask() {
+        apply("'kind':'job','command':'x','retries':1,'backoff':'1s','schedule':'R1//PT1H'");
+        var first = after(3).getFirst().info();
+        assertThat(status().at("/running/0/host").asText()).isEqualTo("b1");
+        batch.update(first.taskId(), TaskState.TASK_FAILED);
+        var second = after(10).getFirst().info();
+        batch.restart();
+
+        batch.update(second.taskId(), TaskState.TASK_FAILED, Optional.empty(), Optional.of(new ExitStatus.Exited(3)));
+        after(5);
+        cron.restart();
+
+        var run = status().at("/history/0");
+        assertThat(Stream.of("/taskId", "/agentId", "/host", "/attempt", "/exit/code", "/outcome"))
+                .map(field -> run.at(field).asText())
+                .containsExactly(second.taskId().value(), second.agentId().value(), "b1", "1", "3", "FAILED");
+        assertThat(cron.get(KIND + "/j").path("notes").toString()).contains("failed, code 3  on b1, batch job j-");
+    }
+
+    @Test
+    void shouldRecordThatASingleTaskTimedOut() {
+        apply("'kind':'job','command':'x','timeout':'10s','schedule':'R1//PT1H'");
+
+        after(30);
+
+        assertThat(history("outcome")).containsExactly("TIMED_OUT");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.Step;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.Evictions;
+import io.moorage.workload.offer.AgentOffer;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -80,6 +81,7 @@ public final class Job {
     private Optional<Instant> startedAt = Optional.empty();
     private Optional<Instant> endedAt = Optional.empty();
     private Optional<Backoff> pause = Optional.empty();
+    private String lastHost = "";
 
     /** A task that failed, in words. */
     public record Failure(int index, TaskId taskId, AgentId agentId, String sentence, Instant at) {}
@@ -363,6 +365,11 @@ public final class Job {
         return number == 0 || number > agents.size() ? Optional.empty() : Optional.of(agents.get(number - 1));
     }
 
+    /** Returns the host of the latest launch of a schedule's run. It is empty if that task ended under an earlier leader. */
+    public String lastHost() {
+        return lastHost;
+    }
+
     TaskId taskId(int ordinal, int launch) {
         var later = laterTags.floorEntry(launch);
         if (definition.reuse()) {
@@ -449,6 +456,7 @@ public final class Job {
     }
 
     void launched(LiveTask task) {
+        lastHost = task.location().getOrDefault(AgentOffer.HOSTNAME, "");
         preempted = false;
         task.slot().ifPresentOrElse(slot -> slot.queue().forEach(this::assign), () -> assign(task.ordinal()));
         replace(task);

@@ -176,12 +176,17 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
         demands.started(turn, job.id());
         filter.launched();
         var evicted = overdue.get(job);
+        var location = new HashMap<>(work(tasks).place(offer));
+        if (job.definition().scheduled()) {
+            // A schedule's history names the host of each run.
+            location.put(AgentOffer.HOSTNAME, offer.host());
+        }
         return launches.launch(
                 job,
                 evicted == null ? job.nextWaiting(tasks.revocable()) : evicted.next(),
                 tasks.revocable(),
                 offer.agentId(),
-                work(tasks).place(offer),
+                Map.copyOf(location),
                 variables -> new TaskBuilder(job.definition().spec(), variables));
     }
 

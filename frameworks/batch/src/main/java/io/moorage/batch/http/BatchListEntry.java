@@ -58,7 +58,7 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
                 ImageTag.COLUMN + job.definition().step().map(Step::name).orElse(ImageTag.NO_STEP),
                 job.imageDigest().orElse("")));
         if (sum(Job::tasks) == 1) {
-            entry.column("attempts", jobs.getFirst().tries(0));
+            addOnlyTask(entry, jobs.getFirst());
         }
         latestFailure()
                 .ifPresent(
@@ -67,6 +67,21 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
                 .find()
                 .filter(stall -> stall.outage().orElseThrow().progress() == 0)
                 .ifPresent(stall -> entry.column("stall", stall.message()));
+    }
+
+    private static void addOnlyTask(ListEntry entry, Job job) {
+        entry.column("attempts", job.tries(0));
+        job.lastTaskId(0).ifPresent(task -> entry.column("taskId", task.value()));
+        job.lastAgentId(0)
+                .ifPresent(agent -> entry.column("agentId", agent.value()).column("host", job.lastHost()));
+        var outcome = job.outcome(0);
+        switch (outcome.kind()) {
+            case SUCCEEDED, EXITED -> entry.column("code", outcome.detail());
+            case SIGNALLED -> entry.column("signal", outcome.detail());
+            case OUT_OF_MEMORY -> entry.column("outOfMemory", "true");
+            case TIMED_OUT, UNKNOWN -> entry.column("outcome", JobJson.name(outcome.kind()));
+            case NONE, KILLED, NOT_STARTED -> {}
+        }
     }
 
     private Optional<Job.Failure> latestFailure() {
@@ -126,6 +141,9 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
     private String failures() {
         long failed = sum(Job::failed);
         var latest = latestFailure();
+        if (failed == 1 && sum(Job::tasks) == 1 && latest.isPresent()) {
+            return latest.get().sentence();
+        }
         return failed == 0
                 ? ""
                 : "%d of %d failed. %s"

@@ -105,16 +105,28 @@ final class Attempts {
     }
 
     /** Finishes a run whose batch job has ended. The batch framework has done its retries. */
-    void endedInBatch(Turn turn, Instance instance, Outcome outcome, String message, Optional<TaskId> failedTask) {
+    void endedInBatch(Turn turn, Instance instance, Outcome outcome, String message, BatchRuns.Tasks tasks) {
         state.remove(instance);
         var text = replaced(instance, outcome) && outcome == Outcome.KILLED ? Ended.REPLACED : message;
-        state.job(instance.run().job())
-                .ifPresent(job -> finish(
-                        turn,
-                        job,
-                        instance,
-                        record(job, instance, outcome, Optional.empty(), text, turn.now()),
-                        failedTask));
+        var run = instance.run();
+        state.job(run.job()).ifPresent(job -> {
+            var entry = new Ended(
+                    instance.taskId(),
+                    run.due(),
+                    run.attempt() + tasks.retries(),
+                    instance.agentId(),
+                    instance.host(),
+                    instance.startedAt(),
+                    turn.now(),
+                    outcome,
+                    tasks.exit(),
+                    text,
+                    instance.elements(),
+                    run.evictions(),
+                    tasks.only());
+            state.tell(job.name(), entry);
+            finish(turn, job, instance, entry, tasks.failed());
+        });
     }
 
     /** Ends an attempt from a backup. The lost masters may have received its result, and run the retries and dependent jobs. */
@@ -209,7 +221,8 @@ final class Attempts {
                 exit,
                 message,
                 instance.elements(),
-                run.evictions());
+                run.evictions(),
+                Optional.empty());
         state.tell(job.name(), entry);
         return entry;
     }

@@ -2,6 +2,7 @@ package io.moorage.cron.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
@@ -15,6 +16,7 @@ import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Outcome;
 import io.moorage.cron.model.BatchWork;
 import io.moorage.cron.model.JobDefinition;
+import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
@@ -69,9 +71,21 @@ public final class BatchRuns {
      *
      * @param stall why it gets nowhere; may be empty, like the message
      */
-    public record Report(String message, boolean unschedulable, String stall) {
+    public record Report(String message, boolean unschedulable, String stall, Optional<RunTask> task) {
         static Report of(String message) {
-            return new Report(message, false, "");
+            return new Report(message, false, "", Optional.empty());
+        }
+    }
+
+    /** What the row of a batch job reports about its tasks. Only a job of one task has retries and an exit status. */
+    record Tasks(Optional<TaskId> failed, Optional<RunTask> only, int retries, Optional<ExitStatus> exit) {
+        static Tasks of(JsonNode row) {
+            var details = row.path("details");
+            return new Tasks(
+                    details.optional("failedTask").map(id -> new TaskId(id.asText())),
+                    RunTask.read(details),
+                    Math.max(0, details.path("attempts").asInt() - 1),
+                    ExitStatusJson.NESTED.read(details));
         }
     }
 
@@ -253,7 +267,7 @@ public final class BatchRuns {
             state.job(run.run().job())
                     .flatMap(job -> state.images().succeeded(job, run.taskId(), digests(row)))
                     .ifPresent(state::put);
-            end(turn, run, Outcome.SUCCEEDED, "");
+            end(turn, run, Outcome.SUCCEEDED, "", Tasks.of(row));
         } else if (status.equals(ListEntry.Status.FAILED.label())) {
             failed(turn, run, row);
         } else {
@@ -262,7 +276,8 @@ public final class BatchRuns {
                     new Report(
                             row.path("message").asText(),
                             status.equals(ListEntry.Status.UNSCHEDULABLE.label()),
-                            row.at("/details/stall").asText()));
+                            row.at("/details/stall").asText(),
+                            RunTask.read(row.path("details"))));
             state.put(run.startedAt(turn.now()));
             if (run.stopping().isPresent() && !status.equals(ListEntry.Status.STOPPING.label())) {
                 removable.add(run.taskId());
@@ -297,8 +312,12 @@ public final class BatchRuns {
             state.remove(run);
             state.put(run.run().continued(used, turn.entropy().hex(), turn.now()));
         } else {
-            var task = row.path("details").optional("failedTask").map(id -> new TaskId(id.asText()));
-            end(turn, run, Outcome.FAILED, row.path("message").asText(), task);
+            var outcome = switch (row.at("/details/outcome").asText()) {
+                case "timed_out" -> Outcome.TIMED_OUT;
+                case "unknown" -> Outcome.LOST;
+                default -> Outcome.FAILED;
+            };
+            end(turn, run, outcome, row.path("message").asText(), Tasks.of(row));
         }
     }
 
@@ -325,12 +344,13 @@ public final class BatchRuns {
     }
 
     private void end(Turn turn, Instance run, Outcome outcome, String message) {
-        end(turn, run, outcome, message, Optional.empty());
+        var task = report(run).task();
+        end(turn, run, outcome, message, new Tasks(Optional.empty(), task, 0, Optional.empty()));
     }
 
-    private void end(Turn turn, Instance run, Outcome outcome, String message, Optional<TaskId> failedTask) {
+    private void end(Turn turn, Instance run, Outcome outcome, String message, Tasks tasks) {
         forget(run);
-        attempts.endedInBatch(turn, run, outcome, message, failedTask);
+        attempts.endedInBatch(turn, run, outcome, message, tasks);
         state.history(run.run().job()).entries().stream()
                 .flatMap(entry -> entry instanceof Ended ended ? ended.batchJob().stream() : Stream.empty())
                 .skip(KEPT_MAX)

@@ -91,9 +91,12 @@ public final class CronEngine {
 
     /** Returns what the batch framework reports about a job's active runs. */
     public List<BatchRuns.Report> batchReports(Job job) {
-        return state.batchRuns().of(job.name()).stream()
-                .map(steering.batchRuns()::report)
-                .toList();
+        return state.batchRuns().of(job.name()).stream().map(this::batchReport).toList();
+    }
+
+    /** The report is empty for a run that is no batch job. */
+    public BatchRuns.Report batchReport(Instance run) {
+        return steering.batchRuns().report(run);
     }
 
     /** What of a job waits for offers. */

@@ -21,7 +21,8 @@ public sealed interface HistoryEntry {
             Optional<ExitStatus> exit,
             String message,
             long elements,
-            int evictions)
+            int evictions,
+            Optional<RunTask> batchTask)
             implements HistoryEntry {
         /** Longer messages of agents are cut, so that a history stays small. */
         public static final int MESSAGE_LENGTH_MAX = 512;
@@ -35,6 +36,11 @@ public sealed interface HistoryEntry {
         /** See {@link Instance#batchJob}. */
         public Optional<String> batchJob() {
             return Optional.of(host).filter(any -> agentId.equals(Instance.BATCH));
+        }
+
+        /** Returns the task that ran. A batch job of several tasks has only the run's own ID. */
+        public RunTask task() {
+            return batchTask.orElseGet(() -> new RunTask(taskId, agentId, host));
         }
 
         /** Returns whether a newer run killed it. */

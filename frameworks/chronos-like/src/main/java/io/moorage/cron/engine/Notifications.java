@@ -127,7 +127,7 @@ final class Notifications {
         return JsonText.object()
                 .put("due", Timestamps.print(last.due()))
                 .put("outcome", last.outcome().name())
-                .put("taskId", last.taskId().value())
+                .put("taskId", last.task().taskId().value())
                 .put("attempt", last.attempt());
     }
 

@@ -242,6 +242,7 @@ final class StateCodec {
         json.put("message", ended.message());
         writeElements(json, ended.elements());
         writeEvictions(json, ended.evictions());
+        ended.batchTask().ifPresent(task -> task.write(json.putObject("batchTask")));
     }
 
     static long readNumber(JsonNode json) {
@@ -280,7 +281,8 @@ final class StateCodec {
                 EXIT.read(json),
                 text(json, "message"),
                 json.path("elements").asLong(),
-                json.path("evictions").asInt());
+                json.path("evictions").asInt(),
+                RunTask.read(json.path("batchTask")));
     }
 
     private static RunInput readInput(JsonNode json) {

@@ -56,8 +56,14 @@ record CronReport(CronEngine engine, Job job) {
                 + entry.path("outcome").asText().toLowerCase(Locale.ROOT);
         var cause = (entry.has("exit") || message.isEmpty()) ? "" : ": " + message;
         if (entry.has("batchJob")) {
-            return "%s  batch job %s%s"
-                    .formatted(outcome, entry.path("batchJob").asText(), cause);
+            var host = entry.path("host").asText();
+            return "%s%s  %sbatch job %s%s"
+                    .formatted(
+                            outcome,
+                            exit(entry.path("exit")),
+                            host.isEmpty() ? "" : "on " + host + ", ",
+                            entry.path("batchJob").asText(),
+                            cause);
         }
         int evictions = entry.path("evictions").asInt();
         return "%s%s%s  on %s, task %s%s"

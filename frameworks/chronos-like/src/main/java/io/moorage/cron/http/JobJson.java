@@ -64,6 +64,11 @@ final class JobJson {
                     .put("stagedAt", Timestamps.print(instance.stagedAt()))
                     .put("host", instance.host());
             instance.batchJob().ifPresent(id -> nameBatchJob(task, id));
+            // The run keeps its own task ID, by which it is killed.
+            engine.batchReport(instance)
+                    .task()
+                    .ifPresent(
+                            only -> task.put("agentId", only.agentId().value()).put("host", only.host()));
             if (instance.revocable() || instance.run().evictions() > 0) {
                 task.put("revocable", instance.revocable())
                         .put("evictions", instance.run().evictions());
@@ -94,6 +99,7 @@ final class JobJson {
                 json.put("agentId", ended.agentId().value());
                 json.put("host", ended.host());
                 ended.batchJob().ifPresent(id -> nameBatchJob(json, id));
+                ended.batchTask().ifPresent(task -> task.write(json));
                 ended.startedAt().ifPresent(at -> json.put("startedAt", Timestamps.print(at)));
                 json.put("endedAt", Timestamps.print(ended.endedAt()));
                 ended.exit().ifPresent(exit -> ExitStatusJson.NESTED.write(json.putObject("exit"), exit));

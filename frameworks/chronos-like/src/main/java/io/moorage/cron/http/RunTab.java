@@ -109,6 +109,7 @@ record RunTab(JsonNode details) {
 
         Optional<TaskOutput> output() {
             return text("agentId")
+                    .filter(any -> !json.has("batchJob"))
                     .map(agent -> new TaskOutput(new TaskId(json.path("taskId").asText()), new AgentId(agent)));
         }
 
@@ -120,8 +121,8 @@ record RunTab(JsonNode details) {
         }
 
         Content place() {
-            return output().map(
-                            task -> link().text("on").agent(json.path("host").asText(), task.agentId()))
+            return text("agentId")
+                    .map(agent -> link().text("on").agent(text("host").orElse(agent), new AgentId(agent)))
                     .orElseGet(this::link);
         }
 

@@ -36,9 +36,9 @@ final class StatJson {
         histogram.put("count", runs.size());
         var tasks = body.putArray("taskStatHistory");
         runs.forEach(run -> tasks.addObject()
-                .put("taskId", run.taskId().value())
+                .put("taskId", run.task().taskId().value())
                 .put("jobName", job.name().value())
-                .put("slaveId", run.agentId().value())
+                .put("slaveId", run.task().agentId().value())
                 .put("startTime", TIME.format(start(run)))
                 .put("endTime", TIME.format(run.endedAt()))
                 .put("duration", Duration.between(start(run), run.endedAt()).toString())
