@@ -423,7 +423,7 @@ class ScheduledWorkTest {
     void shouldKeepTheTaskHostAndExitCodeOfEachRunOfASingleTask() {
         apply("'kind':'job','command':'x','retries':1,'backoff':'1s','schedule':'R1//PT1H'");
         var first = after(3).getFirst().info();
-        assertThat(status().at("/running/0/host").asText()).isEqualTo("b1");
+        assertThat(status().at("/running/0/host").asText()).isEqualTo("b1.host");
         batch.update(first.taskId(), TaskState.TASK_FAILED);
         var second = after(10).getFirst().info();
         batch.restart();
@@ -435,8 +435,29 @@ class ScheduledWorkTest {
         var run = status().at("/history/0");
         assertThat(Stream.of("/taskId", "/agentId", "/host", "/attempt", "/exit/code", "/outcome"))
                 .map(field -> run.at(field).asText())
-                .containsExactly(second.taskId().value(), second.agentId().value(), "b1", "1", "3", "FAILED");
-        assertThat(cron.get(KIND + "/j").path("notes").toString()).contains("failed, code 3  on b1, batch job j-");
+                .containsExactly(second.taskId().value(), second.agentId().value(), "b1.host", "1", "3", "FAILED");
+        assertThat(cron.get(KIND + "/j").path("notes").toString()).contains("failed, code 3  on b1.host, batch job j-");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {"'retries':0 | 0", "'array':2 | 1"})
+    void shouldListAFinishedRunOnlyIfItHasSeveralTasks(String field, int listed) {
+        var jobs = "/moorage/v1/workloads/batch";
+        apply("'kind':'job','command':'x',%s,'schedule':'R1//PT1H'".formatted(field));
+        after(3);
+        assertThat(batch.get(jobs).path("workloads")).hasSize(1);
+
+        finish(TaskState.TASK_FINISHED);
+        after(5);
+
+        assertThat(batch.get(jobs).path("workloads")).hasSize(listed);
+        assertThat(batch.get(jobs + "?view=output&command=ps").at("/output/jobs"))
+                .hasSize(listed);
+        assertThat(batch.get(jobs + "/" + history("batchJob").getFirst()).path("state"))
+                .hasToString("\"SUCCEEDED\"");
     }
 
     @Test

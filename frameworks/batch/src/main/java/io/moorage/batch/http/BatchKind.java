@@ -100,7 +100,14 @@ public final class BatchKind implements WorkloadKind {
     @Override
     public Optional<Workload> listed(Turn turn, String id) {
         return summary(turn, id)
+                .filter(any -> isListed(id))
                 .map(workload -> new BatchReport(turn, id, engine.state().members(id)).addRow(workload));
+    }
+
+    /** A schedule of one task has the whole result of a finished run in its own history. */
+    private boolean isListed(String id) {
+        return engine.state().members(id).stream()
+                .anyMatch(job -> !job.over() || !job.definition().scheduledAlone());
     }
 
     @Override
@@ -134,6 +141,7 @@ public final class BatchKind implements WorkloadKind {
             state.jobs(turn.caller())
                     .map(Job::submissionId)
                     .distinct()
+                    .filter(this::isListed)
                     .map(one -> JobRoutes.summary(turn, one, state.members(one)))
                     .forEach(json.putArray("jobs")::add);
             return Optional.of(json);

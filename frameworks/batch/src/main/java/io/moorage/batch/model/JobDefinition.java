@@ -56,6 +56,11 @@ public record JobDefinition(
         return spec.env().containsKey("MOORAGE_RUN_TIME");
     }
 
+    /** Returns whether this is the run of a schedule of one task. Only such a run is given its schedule's name. */
+    public boolean scheduledAlone() {
+        return scheduled() && spec.env().containsKey("MOORAGE_JOB");
+    }
+
     /** What the tasks do; each command goes to {@code /bin/sh -c}. */
     public sealed interface Work {
         IndexRange range();
