@@ -17,6 +17,7 @@ import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.TaskToken;
 import io.moorage.api.Value;
+import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -86,6 +87,9 @@ class ScheduledWorkTest {
         after(5);
 
         assertThat(history("outcome")).containsExactly("SUCCEEDED");
+        assertThat(cron.get(KIND + "/j").path("notes").toString())
+                .contains("2026-01-01T00:05:00.000Z  succeeded  batch job "
+                        + history("batchJob").getFirst());
         assertThat(batch.get("/moorage/v1/batch/" + history("batchJob").getFirst())
                         .path("state")
                         .asText())
@@ -328,6 +332,25 @@ class ScheduledWorkTest {
                         task -> assertThat(task.info().command().user()).isEqualTo(TEAM.defaultUser(new Role("team"))));
     }
 
+    /** An operator's job has no user, so it runs as the agent's. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'command':'x'             | 'command':'x','retries':2                        | false
+            'command':'x'             | 'command':'x','port':80,'health':{'command':'y'} | true
+            'command':'x'             | 'command':'x','executor':'/y'                    | true
+            'image':'i','tasks':['x'] | 'image':'i'                                      | true
+            """)
+    void shouldAdmitAnOperatorsJobAgainIfATeamChangesWhatItRuns(String before, String changed, boolean hasUser) {
+        var file = "'kind':'job','role':'team',%s," + EACH_MINUTE.formatted("");
+        apply(file.formatted(before));
+
+        cron.actAs(TEAM);
+        apply(file.formatted(changed));
+
+        assertThat(after(65)).hasSize(1);
+        assertThat(submissions.getFirst().body().toUtf8().contains("\"user\":")).isEqualTo(hasUser);
+    }
+
     @Test
     void shouldTakeParametersOnlyFromATokenWithTheAuthorsRights() {
         apply(ARRAY + "'role':'team','schedule':'0 12 * * *'");
@@ -519,8 +542,14 @@ class ScheduledWorkTest {
         assertThat(cron.get("/moorage/v1/explain/work/cron/missing").toString())
                 .contains("Volume 'missing' does not exist");
 
-        cron.volumes().report("orders", "RECOVERED", "One hour old.");
+        batch.agentDown(other);
+        var remaining = cron.addAgent("b1", 10);
+        for (var host : List.of(cron, batch)) {
+            host.volumes().set("orders", ClusterVolume.State.READY, remaining);
+            host.volumes().report("orders", "RECOVERED", "One hour old.");
+        }
         after(4);
+        assertThat(batch.tasksOn(remaining)).hasSize(1);
         assertThat(cron.io().receiveNotifications(200))
                 .singleElement()
                 .asString()

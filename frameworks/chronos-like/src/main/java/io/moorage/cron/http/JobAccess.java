@@ -32,6 +32,9 @@ import java.util.function.Supplier;
 record JobAccess(CronState state, Requester caller) {
     private static final String VOLUMES = "/container/volumes";
 
+    /** The fields that choose a program to run, but are not in a job's specification. */
+    private static final List<String> PROGRAM_FIELDS = List.of("executor", "health", "tasks");
+
     /** Reads a job's name. Another tenant's job gets the same response as an unknown one. */
     JobName name(String text) {
         var name = require(JobName.parse(text));
@@ -120,7 +123,7 @@ record JobAccess(CronState state, Requester caller) {
     private static ObjectNode task(JobDefinition job) {
         var json = JsonText.object();
         TaskFields.write(json, job.spec(), message -> json.put("lost", message));
-        job.batchWork().ifPresent(work -> json.setAll(work.definition().retain("executor")));
+        job.batchWork().ifPresent(work -> json.setAll(work.definition().retain(PROGRAM_FIELDS)));
         return json.without(List.of("source", "notify"));
     }
 
