@@ -3,7 +3,10 @@ package io.moorage.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testkit.SchedulerHost;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BatchKindTest {
     private static final String KIND = "/moorage/v1/workloads/batch";
@@ -58,6 +61,28 @@ class BatchKindTest {
                         .at("/output/retried")
                         .asInt())
                 .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"70, about [56]\\d s", "340, about (9|10) min", "6400, about 3 h"})
+    void shouldReportTheRateAndTheTimeLeft(int tasks, String left) {
+        var host = new BatchHost(1);
+        host.addAgent("a", 1);
+        host.submit("{'id':'sweep','command':'work','array':%d,'concurrency':1,'retry':{'attempts':1}}"
+                .formatted(tasks));
+
+        // One task ends every two seconds, and the first one fails.
+        for (int i = 0; i < 40; i++) {
+            host.start();
+            host.exit(host.live().getFirst(), i == 0 ? 1 : 0);
+            host.world().advance(Duration.ofSeconds(2));
+        }
+        host.start();
+
+        assertThat(host.world().get(ONE).path("message").asText())
+                .matches("40 of %d done, 1 failed, 1 active, 0\\.[45]\\d* per second, %s left".formatted(tasks, left));
+        assertThat(host.world().get(KIND).at("/workloads/0/columns/LEFT").asText())
+                .matches(left);
     }
 
     @Test

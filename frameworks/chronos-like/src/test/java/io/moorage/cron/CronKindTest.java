@@ -2,10 +2,15 @@ package io.moorage.cron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.FetchUri;
+import io.moorage.api.TaskState;
 import io.moorage.testkit.SchedulerHost;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -136,6 +141,28 @@ class CronKindTest {
         var columns = host.get(KIND).at("/workloads/0/columns");
         assertThat(columns.path("STATE").asText()).isEqualTo("idle");
         assertThat(columns.path("NEXT").asText()).startsWith("2999-01-01T00:00:01");
+    }
+
+    @Test
+    void shouldReportALineForEachEndedAndMissedRun() {
+        var host = host();
+        host.addAgent("a", 4);
+        host.request("POST", KIND, DEFINITION.replace("}", ",'retries':0}"));
+        host.settle(4);
+        var task = host.live().getFirst().info().taskId();
+
+        host.update(task, TaskState.TASK_FAILED, Optional.empty(), Optional.of(new ExitStatus.Exited(3)));
+        host.outage(Duration.ofHours(60));
+        host.settle(1);
+
+        assertThat(host.get(ONE).path("notes"))
+                .map(JsonNode::asText)
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("Next: 2026-01-04T00:00:01.000Z"),
+                        line -> assertThat(line).matches("2026-01-02T00:00:01.000Z  missed 2: \\w.+"),
+                        line -> assertThat(line)
+                                .isEqualTo(
+                                        "2026-01-01T00:00:01.000Z  failed, code 3  on a.host, task " + task.value()));
     }
 
     @Test
