@@ -28,7 +28,8 @@ public final class PluginLabels {
 
     /**
      * The ID of the plugin that executes a workload's runs, as workloads named {@code ID-TAG}. A tag has eight hex digits. That plugin
-     * shares the exemptions of {@link SchedulerCall.DeclareStored}.
+     * shares the exemptions of {@link SchedulerCall.DeclareStored}. The usage of a run is charged to the workload that its
+     * variable {@code MOORAGE_JOB} names, if that is not the run itself.
      */
     public static final String RUNS_IN = "moorage.workloads.runs-in";
 

@@ -10,7 +10,9 @@ import io.moorage.link.RunningExecutor;
 import io.moorage.link.WorkloadName;
 import io.moorage.link.volume.NamedVolume;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * The account that a task is charged to.
@@ -21,8 +23,28 @@ import java.util.function.Function;
 public record UsageKey(UsageOwner owner, String kind, String workload, String part) {
     static final String OTHERS = "(other)";
 
+    private static final Pattern RUN = Pattern.compile(".+-[0-9a-f]{8}");
+
     public static UsageKey of(ClusterState state, FrameworkId framework, Role role, TaskInfo task) {
         return named(state, framework, role, traits -> WorkloadName.of(traits, task));
+    }
+
+    /**
+     * Returns the account for a live task's usage. A run that names its schedule is charged to that schedule, because an account for
+     * each run would hide their sum; see {@link io.moorage.api.scheduler.PluginLabels#RUNS_IN}.
+     */
+    public static UsageKey charged(ClusterState state, FrameworkId framework, Role role, TaskInfo task) {
+        var own = of(state, framework, role, task);
+        var schedule = task.command().environment().getOrDefault("MOORAGE_JOB", own.workload);
+        if (schedule.equals(own.workload) || !RUN.matcher(own.workload).matches()) {
+            return own;
+        }
+        return state.decided().frameworks().values().stream()
+                .filter(other -> other.traits().runsIn().equals(Optional.of(own.kind)))
+                .flatMap(other -> other.plugin().stream())
+                .findFirst()
+                .map(plugin -> new UsageKey(own.owner, plugin.value(), WorkloadName.shortened(schedule), ""))
+                .orElse(own);
     }
 
     /** Returns the account of an executor's own resources. */

@@ -105,7 +105,7 @@ public final class UsageLedger {
     }
 
     private void hold(ClusterState state, AgentId id, TaskKey key, Role role, TaskInfo task, long now) {
-        var account = workload(UsageKey.of(state, key.frameworkId(), role, task));
+        var account = workload(UsageKey.charged(state, key.frameworkId(), role, task));
         agent(id).hold(key, account, Quantities.of(task.resources()), lent(state, id, task.resources()), now);
     }
 

@@ -7,14 +7,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.CommandInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.FrameworkInfo;
+import io.moorage.api.FrameworkProfile;
+import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskUsage;
 import io.moorage.api.Value;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.scheduler.PluginLabels;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.turn.Turn;
@@ -25,8 +33,11 @@ import io.moorage.link.volume.NamedVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +57,32 @@ class UsageLedgerTest {
         assertThat(usage.allocated()).isEqualTo(new Quantities(0.5, 25, 10, 0.25));
         assertThat(usage.unmeasured()).isTrue();
         assertThat(ledger.take(20_000).workloads()).isEmpty();
+    }
+
+    @Test
+    void shouldChargeTheRunsOfAScheduleToIt() {
+        var cron = new FrameworkInfo("cron", "", List.of(Role.DEFAULT), Duration.ZERO, Set.of(), "", "")
+                .with(new FrameworkProfile(true, new TreeMap<>(Map.of(PluginLabels.RUNS_IN, "batch"))));
+        cluster.turn(new DurableChange.FrameworkSubscribed(
+                new FrameworkId("c"), cron, Optional.of(new PluginId("cron"))));
+        var size = Resources.of(1, 100, 0);
+        Map.of("nightly-0000000a", "nightly", "nightly-0000000b", "nightly", "run-0000000c", "run-0000000c")
+                .forEach((run, job) -> {
+                    var command = CommandInfo.shell("true", Map.of("MOORAGE_JOB", job));
+                    var task = TaskInfo.process(new TaskId(run), run, AGENT, size, command);
+                    ledger.follow(
+                            cluster.turn(
+                                    new LiveChange.TasksLaunched(FRAMEWORK, Role.DEFAULT, AGENT, List.of(task), size)),
+                            0);
+                });
+
+        assertThat(ledger.take(1_000).workloads().entrySet())
+                .map(row -> "%s:%s %s"
+                        .formatted(
+                                row.getKey().kind(),
+                                row.getKey().workload(),
+                                row.getValue().taskSeconds()))
+                .containsExactlyInAnyOrder("cron:nightly 2.0", "batch:run-0000000c 1.0");
     }
 
     @Test

@@ -168,7 +168,7 @@ public final class CurrentUsage {
             if (task.latest().terminal() || !taskId.map(id::equals).orElse(true)) {
                 continue;
             }
-            var key = UsageKey.of(state, task.key().frameworkId(), task.role(), task.info());
+            var key = UsageKey.charged(state, task.key().frameworkId(), task.role(), task.info());
             if (filter.matches(key)) {
                 var group = by.equals("task")
                         ? new Group(
