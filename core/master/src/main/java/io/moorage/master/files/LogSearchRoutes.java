@@ -95,7 +95,7 @@ public final class LogSearchRoutes implements Feature {
                 true,
                 since,
                 plugins.withSteps(),
-                text(call, "kind").flatMap(plugins::runsOf));
+                plugins.runsOf(text(call, "kind")));
         try {
             return history.latest(filter, TASKS_MAX + 1);
         } catch (IOException e) {

@@ -63,10 +63,10 @@ public record PluginDeclarations(List<Declared> plugins) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the ID of the plugin that executes the runs of another's workloads. */
-    public Optional<String> runsOf(String plugin) {
+    /** Returns the ID of the plugin that executes the runs of another's workloads, or of any plugin's if none is given. */
+    public Optional<String> runsOf(Optional<String> plugin) {
         return plugins.stream()
-                .filter(declared -> declared.plugin().value().equals(plugin))
+                .filter(declared -> plugin.map(declared.plugin().value()::equals).orElse(true))
                 .flatMap(declared -> declared.traits().runsIn().stream())
                 .findFirst();
     }

@@ -71,6 +71,7 @@ public final class HistoryRoutes implements Feature {
     private TaskRunPage tasks(Call<?, ?> call) {
         var sight = call.sight();
         var role = text(call, "role").map(name -> new Role(name).value());
+        var plugins = PluginDeclarations.of(call.published().state().decided());
         var filter = new TaskFilter(
                 text(call, "workload"),
                 text(call, "task"),
@@ -81,7 +82,8 @@ public final class HistoryRoutes implements Feature {
                 flag(call, "failed"),
                 flag(call, "running"),
                 since(call),
-                PluginDeclarations.of(call.published().state().decided()).withSteps());
+                plugins.withSteps(),
+                plugins.runsOf(text(call, "kind")));
         int limit = limit(call);
         var page = read(db -> new HistoryReader(db).tasks(filter, limit, text(call, "cursor")));
         return new TaskRunPage(

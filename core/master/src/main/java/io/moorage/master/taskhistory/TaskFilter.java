@@ -53,23 +53,24 @@ public record TaskFilter(
         // A unary plus keeps SQLite from preferring the index of that column.
         var ended = task.isPresent() ? "+ended" : "ended";
         task.ifPresent(id -> all.add(taskCondition(id, values)));
-        if (runsIn.isPresent() && kind.isPresent() && workload.isPresent()) {
-            all.add("(family = ? AND workload = ? AND kind = ? OR family GLOB ? AND kind = ?)");
-            var id = workload.get();
-            var runs = id.replaceAll("[*?\\[]", "[$0]") + "-" + "[0-9a-f]".repeat(8);
-            values.addAll(List.of(UsageKey.workflowOf(id), id, kind.get(), runs, runsIn.get()));
+        var own = new ArrayList<String>();
+        workload.map(TaskFilter::withoutSlash).ifPresent(id -> {
+            var family = UsageKey.workflowOf(id);
+            var kinds = family.equals(id) ? withSteps : Set.<String>of();
+            own.add("family = ? AND (workload = ?" + " OR kind = ?".repeat(kinds.size()) + ")");
+            values.addAll(List.of(family, id));
+            values.addAll(kinds);
+        });
+        kind.ifPresent(id -> {
+            own.add("kind = ?");
+            values.add(id);
+        });
+        if (runsIn.isPresent() && workload.filter(id -> !id.startsWith("/")).isPresent()) {
+            all.add("(" + String.join(" AND ", own) + " OR family GLOB ? AND kind = ?)");
+            values.add(workload.orElseThrow().replaceAll("[*?\\[]", "[$0]") + "-" + "[0-9a-f]".repeat(8));
+            values.add(runsIn.get());
         } else {
-            workload.map(TaskFilter::withoutSlash).ifPresent(id -> {
-                var family = UsageKey.workflowOf(id);
-                var kinds = family.equals(id) ? withSteps : Set.<String>of();
-                all.add("family = ? AND (workload = ?" + " OR kind = ?".repeat(kinds.size()) + ")");
-                values.addAll(List.of(family, id));
-                values.addAll(kinds);
-            });
-            kind.ifPresent(id -> {
-                all.add("kind = ?");
-                values.add(id);
-            });
+            all.addAll(own);
         }
         if (failed) {
             all.add("failed");

@@ -295,6 +295,32 @@ class TaskHistoryTest {
     }
 
     @Test
+    void shouldIncludeTheRunsOfAWorkloadWithOrWithoutItsKind() throws IOException {
+        for (var name : List.of("nightly", "nightly-0123abcd", "nightly-0123abcd--step", "nightly-report")) {
+            report(launch(name, info -> info.name(name)), TASK_FINISHED);
+        }
+
+        assertThat(withRuns(Optional.empty()))
+                .containsExactlyInAnyOrder("nightly", "nightly-0123abcd", "nightly-0123abcd--step");
+        assertThat(withRuns(Optional.of("cron")))
+                .containsExactlyInAnyOrder("nightly-0123abcd", "nightly-0123abcd--step");
+    }
+
+    private List<String> withRuns(Optional<String> kind) throws IOException {
+        var filter = new TaskFilter(
+                Optional.of("nightly"),
+                Optional.empty(),
+                kind,
+                owner -> true,
+                false,
+                false,
+                Optional.empty(),
+                Set.of(),
+                Optional.of("batch"));
+        return list(filter).stream().map(TaskRun::id).toList();
+    }
+
+    @Test
     void shouldDeleteByAgeAndKeepWhatStillHolds() throws IOException {
         history.close();
         open(new HistoryConfig(Duration.ofMinutes(30), HistoryConfig.DEFAULT.bytesMax()));
