@@ -107,6 +107,23 @@ class JobVerbsTest {
     }
 
     @Test
+    void shouldRunAnActionOnAShortenedIdUnlessItIsAmbiguous() {
+        master.answer("GET " + KIND + "/web", 404, "{}")
+                .answer("GET " + KIND + "/db", 404, "{}")
+                .answer("GET " + KIND, 200, """
+                        {"workloads":[{"id":"a/web"},{"id":"a/db"},{"id":"b/db"}]}""")
+                .answer("GET " + KIND + "/a/web", 200, "{\"actions\":[{\"name\":\"run\"}]}")
+                .answer("POST " + KIND + "/a/web", 200, "{\"message\":\"Started.\"}");
+
+        var unique = terminal.run("cron", "run", "web");
+        var ambiguous = terminal.run("cron", "run", "db");
+
+        assertThat(unique.output()).as(unique.errors()).isEqualTo("cron:a/web: Started.\n");
+        assertThat(ambiguous.exitCode()).isEqualTo(1);
+        assertThat(ambiguous.errors()).contains("'db' is ambiguous", "a/db", "b/db");
+    }
+
+    @Test
     void shouldSuspendAndResumeAJobAlsoIfItIsInThatStateAlready() {
         master.answer("POST " + KIND + "/nightly?action=pause", 200, "{}")
                 .answer("POST " + KIND + "/nightly?action=resume", 409, "{\"message\":\"It is not paused.\"}");

@@ -27,6 +27,8 @@ import picocli.CommandLine.Unmatched;
         description =
                 "Run an action that a kind of workload declares. Without ACTION, list them with their parameters.")
 public final class ActionVerb extends AskingVerb {
+    private static final int LISTED_MAX = 10;
+
     private final String kindName;
     private final Supplier<FailedException> unknownCommand;
 
@@ -54,7 +56,8 @@ public final class ActionVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        var actions = new Actions(kind(), id.orElse(""));
+        var kind = kind();
+        var actions = new Actions(kind, id.map(text -> fullId(kind, text)).orElse(""));
         var declared = actions.declared();
         if (action.isEmpty()) {
             answer(declared);
@@ -78,6 +81,24 @@ public final class ActionVerb extends AskingVerb {
                                         .collect(Collectors.joining(", ")))));
         actions.run(this, action.get(), arguments(chosen.at("/schema/properties")), options, yes);
         return ExitCode.OK;
+    }
+
+    /** Returns the ID that the text abbreviates, or else the text. */
+    private static String fullId(KindClient kind, String text) {
+        if (text.startsWith("/") || kind.find(text).isPresent()) {
+            return text;
+        }
+        var matches = kind.list().stream()
+                .map(WorkloadReport::id)
+                .filter(full -> full.endsWith("/" + text))
+                .toList();
+        if (matches.size() > 1) {
+            throw FailedException.refused(
+                    "'%s' is ambiguous: %d matches.".formatted(text, matches.size()),
+                    matches.stream().limit(LISTED_MAX).collect(Collectors.joining("\n")),
+                    "Use a longer, unique ID.");
+        }
+        return matches.isEmpty() ? text : matches.getFirst();
     }
 
     /** A mistyped command must get its own error, also without a master. */
