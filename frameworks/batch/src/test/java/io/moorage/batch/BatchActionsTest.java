@@ -53,6 +53,10 @@ class BatchActionsTest {
         assertThat(commands()).isEmpty();
         assertThat(host.get(KIND + "?view=rows&id=j").at("/workloads/0/status").asText())
                 .isEqualTo("paused");
+        assertThat(host.get("/moorage/v1/workloads/batch")
+                        .at("/workloads/0/columns/STATE")
+                        .asText())
+                .isEqualTo("paused");
 
         act("resume", "");
         assertThat(commands()).containsExactly("b");

@@ -101,7 +101,8 @@ public final class BatchKind implements WorkloadKind {
     public Optional<Workload> listed(Turn turn, String id) {
         return summary(turn, id)
                 .filter(any -> isListed(id))
-                .map(workload -> new BatchReport(turn, id, engine.state().members(id)).addRow(workload));
+                .map(workload -> new BatchReport(turn, id, engine.state().members(id))
+                        .addRow(workload, engine.state().isPaused(id)));
     }
 
     /** A schedule of one task has the whole result of a finished run in its own history. */

@@ -43,9 +43,9 @@ final class BatchReport {
                 .definition(stored.toJson());
     }
 
-    Workload addRow(Workload workload) {
+    Workload addRow(Workload workload, boolean paused) {
         return workload.column("BATCH", id)
-                .column("STATE", status.path("state").asText())
+                .column("STATE", paused ? "paused" : status.path("state").asText())
                 .column("DONE", "%d/%d".formatted(done(status), count("tasks")))
                 .column("FAILED", String.valueOf(count("failed")))
                 .column("ACTIVE", String.valueOf(count("live")))

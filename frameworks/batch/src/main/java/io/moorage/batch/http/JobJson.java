@@ -113,7 +113,7 @@ final class JobJson {
     static List<String> sentences(Job job, BatchEngine engine, Instant now) {
         var sentences = new ArrayList<String>();
         if (engine.state().isPaused(job.submissionId())) {
-            sentences.add("It is paused. " + BatchActions.PAUSED);
+            sentences.add("Paused. " + BatchActions.PAUSED);
         }
         if (job.stopped()) {
             sentences.add(stopped(job));
