@@ -484,6 +484,21 @@ class ScheduledWorkTest {
     }
 
     @Test
+    void shouldRemoveTheFinishedRunsOfASingleTaskWithTheirSchedule() {
+        apply("'kind':'job','command':'x','schedule':'R1//PT1H'");
+        after(3);
+        finish(TaskState.TASK_FINISHED);
+        after(5);
+        var run = "/moorage/v1/batch/" + history("batchJob").getFirst();
+        assertThat(batch.request("GET", run, "").status()).isEqualTo(200);
+
+        cron.request("DELETE", KIND + "/j", "");
+        after(5);
+
+        assertThat(batch.request("GET", run, "").status()).isEqualTo(404);
+    }
+
+    @Test
     void shouldRecordThatASingleTaskTimedOut() {
         apply("'kind':'job','command':'x','timeout':'10s','schedule':'R1//PT1H'");
 

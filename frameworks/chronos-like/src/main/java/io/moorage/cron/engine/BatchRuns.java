@@ -355,6 +355,21 @@ public final class BatchRuns {
                 .flatMap(entry -> entry instanceof Ended ended ? ended.batchJob().stream() : Stream.empty())
                 .skip(KEPT_MAX)
                 .findFirst()
-                .ifPresent(old -> turn.io(new IoCall.CallKind("forget:" + old, removal(old))));
+                .ifPresent(old -> remove(turn, old));
+    }
+
+    /** Removes the kept runs of one task with their schedule, because no list shows them. */
+    static void removeFinished(Turn turn, History history) {
+        history.entries().stream()
+                .flatMap(entry -> (entry instanceof Ended ended && ended.batchJob().isPresent())
+                        ? Stream.of(ended)
+                        : Stream.empty())
+                .limit(KEPT_MAX)
+                .filter(run -> run.batchTask().isPresent())
+                .forEach(run -> remove(turn, run.host()));
+    }
+
+    private static void remove(Turn turn, String batchJob) {
+        turn.io(new IoCall.CallKind("forget:" + batchJob, removal(batchJob)));
     }
 }

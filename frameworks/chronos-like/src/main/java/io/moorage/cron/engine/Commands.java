@@ -79,6 +79,7 @@ public final class Commands {
         job.ifPresent(parent -> state.children(name).forEach(child -> adopt(turn, child, parent)));
         state.runs(name).forEach(state::remove);
         state.instances(name).forEach(instance -> runs.stop(instance, Stop.KILLED));
+        BatchRuns.removeFinished(turn, state.history(name));
         state.removeJob(name);
         return Optional.empty();
     }
