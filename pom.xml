@@ -86,7 +86,7 @@
 
     <vertx.version>5.2.3</vertx.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <pf4j.version>3.16.1</pf4j.version>
     <!-- Version 2, because plugins are compiled against it. -->
     <jackson.version>2.23.1</jackson.version>
@@ -97,7 +97,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <acme4j.version>4.0.0</acme4j.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
+    <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -110,18 +110,18 @@
     <curator.version>5.9.0</curator.version>
     <!-- 3.10 needs Java 17, and the Mesos driver runs on Java 8. -->
     <zookeeper.version>3.9.6</zookeeper.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
 
     <!-- Version 5, because the published test kit runs in plugins' own builds. -->
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
-    <japicmp.version>0.27.0</japicmp.version>
-    <playwright.version>1.64.0</playwright.version>
+    <japicmp.version>1.1.0</japicmp.version>
+    <playwright.version>1.66.1</playwright.version>
     <!-- Version 3 takes the trees of Jackson 3. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -138,14 +138,14 @@
     <!-- Spark's copy of ASM, which hooks cluster mode into spark-submit. Not shipped. -->
     <xbean.version>4.30</xbean.version>
     <!-- A Kerberos KDC for the tests of Spark's delegation tokens. -->
-    <kerby.version>2.0.3</kerby.version>
+    <kerby.version>2.1.2</kerby.version>
     <!-- The filter interface of Spark's web UI, at Spark 4.0's version. Not shipped. -->
     <servlet.version>5.0.0</servlet.version>
     <quartz.version>2.5.2</quartz.version>
 
-    <!-- Behind the newest: releases add checks, and any warning fails the build. Update them together with the fixes. -->
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <!-- New releases add checks, and any warning fails the build. Update them together with the fixes. -->
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <!-- The most expensive checks for libraries and annotations that no module uses. -->
     <errorprone.unusedChecks>
@@ -318,7 +318,7 @@
       <dependency>
         <groupId>com.google.apis</groupId>
         <artifactId>google-api-services-compute</artifactId>
-        <version>v1-rev20260807-2.0.0</version>
+        <version>v1-rev20261016-2.0.0</version>
         <exclusions>
           <exclusion>
             <groupId>com.google.http-client</groupId>
@@ -334,7 +334,7 @@
       <dependency>
         <groupId>com.google.auth</groupId>
         <artifactId>google-auth-library-oauth2-http</artifactId>
-        <version>1.58.0</version>
+        <version>1.61.0</version>
         <exclusions>
           <exclusion>
             <groupId>org.apache.httpcomponents</groupId>
@@ -516,7 +516,7 @@
       <dependency>
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.12</version>
+        <version>1.1.10.13</version>
       </dependency>
       <!-- What Vert.x, Ratis and PF4J log through. -->
       <dependency>
@@ -695,14 +695,13 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.9.1</version>
         </plugin>
         <!-- Runs npm for the user interface; the JDK's own way would be an Ant task. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <!-- Newer versions need Maven 3.9; Debian 12 has 3.8. -->
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -738,8 +737,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <!-- Newer versions need Maven 3.9; Debian 12 has 3.8. -->
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- Two cores give the common pool one thread, and then some libraries start a thread per callback. -->
           <!-- MetaspaceSize keeps class loading from causing full collections, whose pauses trip timeouts. -->
@@ -766,7 +764,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>enforce-house-rules</id>
@@ -780,7 +778,7 @@
                       <message>Moorage is built by a JDK of 21 or newer. Run ./moor, which finds one, or set JAVA_HOME to one.</message>
                     </requireJavaVersion>
                     <requireMavenVersion>
-                      <version>[3.8,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <bannedDependencies>
                       <excludes>

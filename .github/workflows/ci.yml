@@ -19,6 +19,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 25}
+      - uses: actions/setup-node@v5
+        with: {node-version: 26}
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none, micromamba-binary-path: "${{ runner.temp }}/bin/micromamba"}
       # The script installs the tools of its tests only as root.

@@ -24,6 +24,8 @@ jobs:
         with: {distribution: temurin, java-version: 25}
       - uses: actions/setup-go@v6
         with: {go-version: stable, cache: false}
+      - uses: actions/setup-node@v5
+        with: {node-version: 26}
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none, micromamba-binary-path: "${{ runner.temp }}/bin/micromamba"}
       - run: sudo apt-get update && sudo apt-get install -y mmdebstrap debian-archive-keyring

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Builds a source checkout. Sourced by ./moor.
 
-MAVEN_MIN=3.8
+MAVEN_MIN=3.10
 
 maven_version() { { mvn -v 2>/dev/null || true; } | LC_ALL=C sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p'; }
 
@@ -26,12 +26,7 @@ need_maven() {
 want_npm() {
   [ -f "$root/core/ui/package.json" ] || return 0
   if command -v node >/dev/null && command -v npm >/dev/null; then return 0; fi
-  if may_install; then
-    mkdir -p "$root/.build"
-    apt_update_once
-    if apt_install "Node with npm (for the web UI)" nodejs npm; then return 0; fi
-  fi
-  say "moor: Node 18 or newer with npm is missing; building without the web UI."
+  say "moor: Node 26 or newer with npm is missing; building without the web UI."
 }
 
 # A build exits before the optimizing compiler pays off, and loads many classes. The user's MAVEN_OPTS come last and take precedence.

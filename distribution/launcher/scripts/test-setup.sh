@@ -49,11 +49,11 @@ faketime   | faketime_there   | libfaketime e2fsprogs | -          | libfaketime
 TABLE
   [ "${suite:-faults}" != faults ] || cat <<'TABLE'
 wirefilter | wirefilter_there | vde-wirefilter vdeplug iproute2 iputils-ping | - | wirefilter with ping (for slow links)
-porcupine  | go_there         | golang-go          | -             | Go (to build the linearizability checker)
+porcupine  | go_there         | -                  | -             | Go 1.27 or newer (to build the linearizability checker)
 TABLE
   [ "${suite:-packaging}" != packaging ] || cat <<'TABLE'
 arm64      | vm_tools_there   | mmdebstrap debian-archive-keyring e2fsprogs procps | - | mmdebstrap (for Debian's JDK and QEMU)
-arm64      | go_there         | -                  | -             | Go 1.23 or newer (to compile restic for ARM64)
+arm64      | go_there         | -                  | -             | Go 1.27 or newer (to compile restic for ARM64)
 TABLE
   [ "${suite:-vm}" != vm ] || cat <<'TABLE'
 vm         | is_x86_64        | -                  | -             | an x86-64 host (the guest runs this host's Java)

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 
-NODE_MIN=18
+NODE_MIN=26
 # The editor reads YAML with the CLI's table of field types.
 FIELDS=../cli/src/main/resources/io/moorage/cli/workload/definition/fields.json
 mkdir -p "$1/classes"
