@@ -68,8 +68,8 @@ class BatchKindTest {
     void shouldReportTheRateAndTheTimeLeft(int tasks, String left) {
         var host = new BatchHost(1);
         host.addAgent("a", 1);
-        host.submit("{'id':'sweep','command':'work','array':%d,'concurrency':1,'retry':{'attempts':1}}"
-                .formatted(tasks));
+        host.submit(
+                "{'id':'sweep','command':'work','array':%d,'concurrency':1,'retry':{'attempts':1}}".formatted(tasks));
 
         // One task ends every two seconds, and the first one fails.
         for (int i = 0; i < 40; i++) {

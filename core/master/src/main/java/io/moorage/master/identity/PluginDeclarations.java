@@ -66,7 +66,8 @@ public record PluginDeclarations(List<Declared> plugins) {
     /** Returns the ID of the plugin that executes the runs of another's workloads, or of any plugin's if none is given. */
     public Optional<String> runsOf(Optional<String> plugin) {
         return plugins.stream()
-                .filter(declared -> plugin.map(declared.plugin().value()::equals).orElse(true))
+                .filter(declared ->
+                        plugin.map(declared.plugin().value()::equals).orElse(true))
                 .flatMap(declared -> declared.traits().runsIn().stream())
                 .findFirst();
     }

@@ -63,8 +63,8 @@ class UsageLedgerTest {
     void shouldChargeTheRunsOfAScheduleToIt() {
         var cron = new FrameworkInfo("cron", "", List.of(Role.DEFAULT), Duration.ZERO, Set.of(), "", "")
                 .with(new FrameworkProfile(true, new TreeMap<>(Map.of(PluginLabels.RUNS_IN, "batch"))));
-        cluster.turn(new DurableChange.FrameworkSubscribed(
-                new FrameworkId("c"), cron, Optional.of(new PluginId("cron"))));
+        cluster.turn(
+                new DurableChange.FrameworkSubscribed(new FrameworkId("c"), cron, Optional.of(new PluginId("cron"))));
         var size = Resources.of(1, 100, 0);
         Map.of("nightly-0000000a", "nightly", "nightly-0000000b", "nightly", "run-0000000c", "run-0000000c")
                 .forEach((run, job) -> {

@@ -361,9 +361,10 @@ public final class BatchRuns {
     /** Removes the kept runs of one task with their schedule, because no list shows them. */
     static void removeFinished(Turn turn, History history) {
         history.entries().stream()
-                .flatMap(entry -> (entry instanceof Ended ended && ended.batchJob().isPresent())
-                        ? Stream.of(ended)
-                        : Stream.empty())
+                .flatMap(entry ->
+                        (entry instanceof Ended ended && ended.batchJob().isPresent())
+                                ? Stream.of(ended)
+                                : Stream.empty())
                 .limit(KEPT_MAX)
                 .filter(run -> run.batchTask().isPresent())
                 .forEach(run -> remove(turn, run.host()));
