@@ -9,15 +9,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.wire.HiddenVariables;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Removes the values of environment variables and the URLs of webhooks from responses to read-only callers, in the formats of Moorage, Marathon, Chronos and Mesos. */
+/** Removes the values of environment variables, the URLs of webhooks and the hashes of proxies' passwords from responses to read-only callers, in the formats of Moorage, Marathon, Chronos and Mesos. */
 public final class HiddenValues {
     private static final Set<String> ENVIRONMENTS = Set.of("env", "environment", "environmentVariables");
     private static final Set<String> WEBHOOKS = Set.of("notify", "webhook");
+    private static final String LOGIN = "login";
+    private static final String LOGIN_LABEL_END = "_AUTH";
     private static final String EVENT_DATA = "data:";
     private static final TextNode HIDDEN = TextNode.valueOf(HiddenVariables.PLACEHOLDER);
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -27,7 +30,7 @@ public final class HiddenValues {
     /** Takes a JSON document, or whole lines of JSON or of server-sent events. Anything else is returned as it is. */
     public static byte[] in(byte[] body) {
         var text = new String(body, StandardCharsets.UTF_8);
-        if (!text.contains("\"env") && WEBHOOKS.stream().noneMatch(field -> text.contains("\"" + field + "\""))) {
+        if (Stream.of("\"env", LOGIN + "\"", LOGIN_LABEL_END).noneMatch(text::contains) && WEBHOOKS.stream().noneMatch(field -> text.contains("\"" + field + "\""))) {
             return body;
         }
         var hidden = inDocument(text)
@@ -69,6 +72,7 @@ public final class HiddenValues {
         if (json instanceof ObjectNode object) {
             ENVIRONMENTS.forEach(field -> hideVariables(object.path(field)));
             WEBHOOKS.forEach(field -> hideUrl(object, field));
+            object.properties().forEach(HiddenValues::hidePasswordHash);
             if (object.path("value").isTextual()) {
                 object.put(
                         "value",
@@ -88,6 +92,16 @@ public final class HiddenValues {
             hideUrl(webhook, "url");
         } else if (parent.path(field).asText().contains("://")) {
             parent.set(field, HIDDEN);
+        }
+    }
+
+    /** The realm and user stay, so that a proxy with such a token still requires a password, and accepts none. */
+    private static void hidePasswordHash(Map.Entry<String, JsonNode> field) {
+        if (field.getKey().equals(LOGIN) || field.getKey().endsWith(LOGIN_LABEL_END)) {
+            var parts = field.getValue().asText().split(":", 3);
+            if (parts.length == 3) {
+                field.setValue(TextNode.valueOf(String.join(":", parts[0], parts[1], HiddenVariables.PLACEHOLDER)));
+            }
         }
     }
 

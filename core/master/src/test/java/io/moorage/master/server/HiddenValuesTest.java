@@ -20,6 +20,8 @@ class HiddenValuesTest {
                 "{'options':['env=A=VALUE','init=true']}",
                 "event: a\ndata: {'env':{'A':'VALUE'}}\r\n\r\n:\n{'env':{'A':'VALUE'}}\n",
                 "{'$schema':'s','properties':{'env':{'type':'object'}}}",
+                "{'proxy':{'login':'staff:ann:VALUE'},'image':{'login':'registry'}}",
+                "{'labels':{'HAPROXY_0_AUTH':'staff:ann:VALUE','TOOL_AUTH':'none'}}",
                 "text about 'env'"
             })
     void shouldHideOnlyTheValuesOfVariables(String body) {
