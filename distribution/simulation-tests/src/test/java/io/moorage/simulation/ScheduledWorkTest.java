@@ -539,6 +539,21 @@ class ScheduledWorkTest {
     }
 
     @Test
+    void shouldNotMixTwoVersionsInTheRunOfAWorkflow() {
+        var work = "'kind':'workflow','schedule':'R1//PT1H','steps':{'a':{'command':'x'},'b':{'after':'a',%s}}";
+        apply(work.formatted("'command':'old','cpus':8"));
+        after(5);
+        finish(TaskState.TASK_FINISHED);
+        assertThat(after(10)).isEmpty();
+
+        apply(work.formatted("'command':'new','cpus':1"));
+
+        assertThat(after(10)).isEmpty();
+        batch.addAgent("large", 8);
+        assertThat(after(10).getFirst().info().command().value()).isEqualTo("old");
+    }
+
+    @Test
     void shouldRunWhereTheNamedVolumeIsAndReportItsLoss() {
         cron.addAgent("b2", 4);
         var other = batch.addAgent("b2", 4);

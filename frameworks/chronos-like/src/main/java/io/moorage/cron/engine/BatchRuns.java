@@ -91,7 +91,7 @@ public final class BatchRuns {
 
     private enum Action {
         SUBMIT,
-        /** Gives a batch job that waits the changed work. The batch framework rejects that if it would lose anything. */
+        /** Gives a single task that waits the changed work. The batch framework rejects that if it would lose anything. */
         REPLACE,
         POLL,
         REMOVE
@@ -293,7 +293,8 @@ public final class BatchRuns {
 
     private boolean isOutdated(Instance run, Job job) {
         var known = submitted.get(run.taskId());
-        return job.definition().batchWork().isPresent() && (known == null || !known.hasSameWorkAs(job.definition()));
+        // Other work may be partly done, and a run must not mix two versions.
+        return job.definition().batchWork().filter(BatchWork::isSingleTask).isPresent() && (known == null || !known.hasSameWorkAs(job.definition()));
     }
 
     private void forget(Instance run) {
