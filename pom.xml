@@ -86,7 +86,7 @@
 
     <vertx.version>5.2.3</vertx.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <ratis.version>3.3.1</ratis.version>
+    <ratis.version>3.3.0</ratis.version>
     <pf4j.version>3.16.1</pf4j.version>
     <!-- Version 2, because plugins are compiled against it. -->
     <jackson.version>2.23.1</jackson.version>
