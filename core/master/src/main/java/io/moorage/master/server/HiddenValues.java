@@ -30,7 +30,8 @@ public final class HiddenValues {
     /** Takes a JSON document, or whole lines of JSON or of server-sent events. Anything else is returned as it is. */
     public static byte[] in(byte[] body) {
         var text = new String(body, StandardCharsets.UTF_8);
-        if (Stream.of("\"env", LOGIN + "\"", LOGIN_LABEL_END).noneMatch(text::contains) && WEBHOOKS.stream().noneMatch(field -> text.contains("\"" + field + "\""))) {
+        if (Stream.of("\"env", LOGIN + "\"", LOGIN_LABEL_END).noneMatch(text::contains)
+                && WEBHOOKS.stream().noneMatch(field -> text.contains("\"" + field + "\""))) {
             return body;
         }
         var hidden = inDocument(text)

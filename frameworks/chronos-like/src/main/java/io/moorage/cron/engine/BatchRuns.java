@@ -294,7 +294,8 @@ public final class BatchRuns {
     private boolean isOutdated(Instance run, Job job) {
         var known = submitted.get(run.taskId());
         // Other work may be partly done, and a run must not mix two versions.
-        return job.definition().batchWork().filter(BatchWork::isSingleTask).isPresent() && (known == null || !known.hasSameWorkAs(job.definition()));
+        return job.definition().batchWork().filter(BatchWork::isSingleTask).isPresent()
+                && (known == null || !known.hasSameWorkAs(job.definition()));
     }
 
     private void forget(Instance run) {
