@@ -81,7 +81,7 @@ final class MoorFolder {
     MoorFolder maven(String script) throws IOException {
         Path mvn = Files.writeString(tools.resolve("mvn"), """
                 #!/bin/sh
-                if [ "$1" = -v ]; then echo "Apache Maven 3.9.9"; exit 0; fi
+                if [ "$1" = -v ]; then echo "Apache Maven 3.10.3"; exit 0; fi
                 if [ "$2" = -Panalyzers ]; then exit 0; fi
                 echo "$*" >>"%s"
                 %s

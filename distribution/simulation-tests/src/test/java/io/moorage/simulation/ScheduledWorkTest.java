@@ -541,7 +541,7 @@ class ScheduledWorkTest {
     @Test
     void shouldNotMixTwoVersionsInTheRunOfAWorkflow() {
         var work = "'kind':'workflow','schedule':'R1//PT1H','steps':{'a':{'command':'x'},'b':{'after':'a',%s}}";
-        apply(work.formatted("'command':'old','cpus':8"));
+        apply(work.formatted("'command':'old','cpus':20"));
         after(5);
         finish(TaskState.TASK_FINISHED);
         assertThat(after(10)).isEmpty();
@@ -549,7 +549,7 @@ class ScheduledWorkTest {
         apply(work.formatted("'command':'new','cpus':1"));
 
         assertThat(after(10)).isEmpty();
-        batch.addAgent("large", 8);
+        batch.addAgent("large", 20);
         assertThat(after(10).getFirst().info().command().value()).isEqualTo("old");
     }
 
