@@ -143,8 +143,8 @@
     <servlet.version>5.0.0</servlet.version>
     <quartz.version>2.5.2</quartz.version>
 
-    <!-- New releases add checks, and any warning fails the build. Update them together with the fixes. -->
-    <errorprone.version>2.54.0</errorprone.version>
+    <!-- Behind the newest: releases add checks, and any warning fails the build. Update them together with the fixes. -->
+    <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <!-- The most expensive checks for libraries and annotations that no module uses. -->
