@@ -93,7 +93,7 @@ public final class PageTable<T> {
         return json;
     }
 
-    /** Responds with rows of the table that the parameter {@code table} names. */
+    /** Responds with rows of the table that the query names. */
     static Response respond(Collection<PageTable<?>> tables, Request request) {
         var query = new HashMap<>(request.query());
         var wanted = query.getOrDefault("table", List.of());

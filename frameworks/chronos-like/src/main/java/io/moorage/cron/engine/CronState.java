@@ -58,7 +58,7 @@ public final class CronState {
             new InstanceTracker<>(instance -> instance.run().job());
 
     /** The runs that may become batch jobs now. */
-    private final SequencedSet<Run> dueForBatch = new TreeSet<>(Run.ORDER.thenComparing(Run::attempt));
+    private final SequencedSet<Run> dueForBatch = new TreeSet<>(Run.ORDER.thenComparingInt(Run::attempt));
 
     private final ScheduleImages images = new ScheduleImages();
     private final LaunchQueue<Run> queue = new LaunchQueue<>(Run.ORDER, this::role);

@@ -10,7 +10,6 @@ import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,7 +23,7 @@ public final class JointDeployment {
 
     private final List<AppSubmission> runs;
     private final SortedMap<Integer, List<AppSubmission>> steps = new TreeMap<>();
-    private final Map<AppSubmission, JsonNode> results = new IdentityHashMap<>();
+    private final IdentityHashMap<AppSubmission, JsonNode> results = new IdentityHashMap<>();
 
     private JointDeployment(MasterClient master, List<AppSubmission> runs) {
         this.master = master;
