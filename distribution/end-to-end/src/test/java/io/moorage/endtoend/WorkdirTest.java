@@ -125,7 +125,7 @@ class WorkdirTest {
             cluster.await(id + " prints", () -> moor.run("logs " + id).text().contains("from-the-directory"));
         }
         assertThat(moor.output("batch dispatch stored --id once")).contains("Already dispatched once");
-        assertThat(moor.run("describe stored").text()).contains("moor batch stored stored");
+        assertThat(moor.output("describe stored")).contains("batch:stored", "moor batch dispatch stored");
     }
 
     @Test
