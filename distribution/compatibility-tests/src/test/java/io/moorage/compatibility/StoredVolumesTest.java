@@ -39,7 +39,15 @@ class StoredVolumesTest {
             }
             awaitVolumes("db db", "pair pair pair pair", "short short", "web web worker worker");
 
-            cluster.client(CURRENT, "volume", "create", "copy", "--role", "shop", "--from", "orders");
+            // The newest snapshot may be this version's, because an automatic one is due a day after the release's.
+            var snapshot = cluster.get("/moorage/v1/named-volumes/orders?role=shop")
+                    .path("snapshots")
+                    .valueStream()
+                    .filter(row -> !row.path("automatic").asBoolean())
+                    .map(row -> row.path("id").asText())
+                    .findFirst()
+                    .orElseThrow();
+            cluster.client(CURRENT, "volume", "create", "copy", "--role", "shop", "--from", "orders@" + snapshot);
             awaitVolumes("db", "db db", "pair pair pair pair", "short short", "web web worker worker");
             assertThat(cluster.client(
                             CURRENT,
