@@ -73,6 +73,7 @@ class BackupRestoreTest {
         lost.killHard();
         moor("restore ~/backup --data ~/restored --recovery-key ~/recovery.key");
         var restored = startMaster("restored", address, "");
+        client().outputOnceReady("token create operator --admin --save --secret ~/secret");
         awaitOutput("restore --status", "2 agents connected");
         restart(restored);
 
@@ -139,6 +140,7 @@ class BackupRestoreTest {
         lost.killHard();
         moor("restore ~/backup --data ~/restored --recovery-key ~/recovery.key");
         startMaster("restored", address, "");
+        client().outputOnceReady("token create operator --admin --save --secret ~/secret");
         awaitOutput("restore --status", "2 agents connected", "REPEAT: 1", "batch  array", "not deleted: 3");
         var proxy = new MoorProcess(
                 home,
