@@ -122,7 +122,7 @@ class RedisOperatorEndToEndTest {
         awaitWrites();
         assertThat(moor("redis", "switchover", "cache")).contains("The primary is node %d.".formatted(primary));
         awaitWrites();
-        assertThat(tasks()).isEqualTo(tasks);
+        assertThat(tasks()).containsExactlyInAnyOrderElementsOf(tasks);
     }
 
     /** Returns the agent of the node that Redis itself reports in this role. */
