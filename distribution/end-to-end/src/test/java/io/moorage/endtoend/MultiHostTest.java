@@ -49,22 +49,22 @@ class MultiHostTest {
                   {"protocol": "TCP", "intervalSeconds": 2, "timeoutSeconds": 1, "delaySeconds": 0},
                   {"protocol": "MESOS_HTTP", "intervalSeconds": 2, "timeoutSeconds": 1, "delaySeconds": 0}]""";
         api.create("/v2/apps", """
-                {"id": "bridged", "visibleTo": ["*"], "networks": [{"mode": "container/bridge"}], %s,
+                {"id": "shop/bridged", "visibleTo": ["*"], "networks": [{"mode": "container/bridge"}], %s,
                  "container": {"type": "DOCKER", "docker": {"image": "%s"}, "portMappings": [{"containerPort": 8080}]}}
                 """.formatted(checks, MultiHostCluster.IMAGE));
         api.create("/v2/apps", """
-                {"id": "bound", "visibleTo": ["*"],
+                {"id": "shop/bound", "visibleTo": ["*"],
                  "cmd": "touch index.html; exec busybox httpd -f -p $MOORAGE_HOST_IP:$PORT0", %s}
                 """.formatted(checks));
 
         for (var app : List.of("bridged", "bound")) {
-            assertThat(api.awaitHealthy(app, 2))
+            assertThat(api.awaitHealthy("shop/" + app, 2))
                     .map(task -> task.path("host").asText())
                     .containsExactlyInAnyOrder("node1", "node2");
             team.await(
-                    DIG + app + ".marathon.mesos",
+                    DIG + app + "-shop.marathon.mesos",
                     cluster.agents().stream().map(TestHost::address).toArray(String[]::new));
-            api.remove("/v2/apps/" + app);
+            api.remove("/v2/apps/shop/" + app);
         }
     }
 
