@@ -38,7 +38,7 @@ final class FaultClient {
     }
 
     private final HttpClient http;
-    private final String token;
+    private volatile String token;
 
     FaultClient(X509Certificate authority, String token) throws IOException, GeneralSecurityException {
         var store = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -53,6 +53,10 @@ final class FaultClient {
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
         this.token = token;
+    }
+
+    void useToken(String next) {
+        token = next;
     }
 
     Optional<JsonNode> get(int master, String path) {

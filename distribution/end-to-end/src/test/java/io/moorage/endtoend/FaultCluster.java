@@ -46,11 +46,16 @@ final class FaultCluster {
         for (int master : FaultNetwork.MASTERS) {
             startMaster(master, " --masters " + ALL_MASTERS + timeoutFlags);
         }
-        awaitMoor("token create operator --admin --save --secret ~/secret");
+        var token = createTokens();
         startAgent(FaultNetwork.AGENT);
         return new FaultClient(
-                Authority.of(ClusterSecret.read(home.resolve("secret"))).certificate(),
-                awaitMoor("token create load --admin --secret ~/secret"));
+                Authority.of(ClusterSecret.read(home.resolve("secret"))).certificate(), token);
+    }
+
+    /** Saves a token for the CLI, and returns one for the load. */
+    String createTokens() {
+        awaitMoor("token create operator --admin --save --secret ~/secret");
+        return awaitMoor("token create load --admin --secret ~/secret");
     }
 
     void startAgent(int host) throws IOException {

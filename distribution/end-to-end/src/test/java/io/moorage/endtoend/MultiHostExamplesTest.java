@@ -45,6 +45,7 @@ class MultiHostExamplesTest {
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         cluster = new MultiHostCluster(directory);
+        cluster.addPolicy("id_prefixes", "{\"shop\": [\"clock\", \"web-docker\"]}");
         cluster.startWithOneMaster("");
         cluster.startProxy();
         team = cluster.team();
