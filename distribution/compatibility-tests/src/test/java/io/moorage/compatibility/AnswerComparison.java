@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Posts the same definitions to a release and to this version. What the release accepts must be accepted and read back alike. */
 final class AnswerComparison {
@@ -31,6 +32,10 @@ final class AnswerComparison {
                 continue;
             }
             var now = post(current, submission);
+            if (losesData(submission)) {
+                assertThat(now.body()).contains("A cron job cannot have a persistent volume");
+                continue;
+            }
             var found = now.statusCode() == before
                     ? Trees.losses("", read(old, submission), read(current, submission))
                     : List.of("was %d, is now %d %s".formatted(before, now.statusCode(), now.body()));
@@ -48,6 +53,13 @@ final class AnswerComparison {
 
         assertThat(differences).isEmpty();
         assertThat(rejected).hasSizeBetween(submissions.size() / 10, submissions.size() * 2 / 3);
+    }
+
+    /** The one break that the changelog lists for these formats: each run of such a job lost what it wrote. */
+    private static boolean losesData(GeneratedDefinitions.Submission submission) {
+        return submission.url().contains("scheduler")
+                && submission.body().at("/container/volumes").valueStream()
+                        .anyMatch(volume -> Stream.of("hostPath", "external", "secret").noneMatch(volume::hasNonNull));
     }
 
     private static HttpResponse<String> post(ProcessCluster cluster, GeneratedDefinitions.Submission submission)
