@@ -52,7 +52,11 @@ final class MoorageContender implements Contender {
     @Override
     public void signIn() throws IOException, InterruptedException {
         if (tls) {
-            moor("token", "create", "bench", "--admin", "--save");
+            if (moor("token", "--help").contains("--admin")) {
+                moor("token", "create", "bench", "--admin", "--save");
+            } else { // The PreviousRelease has no such flag.
+                moor("token", "create", "bench", "--save");
+            }
             var user = new Surroundings(
                     System.out, System.err, Map.of(), programs.home(), InstantSource.system(), List.of());
             apps = new Apps(MasterSearch.find(Optional.empty(), user));
