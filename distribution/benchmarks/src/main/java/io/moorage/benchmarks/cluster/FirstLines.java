@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -33,9 +34,10 @@ public final class FirstLines implements AutoCloseable {
     public record Line(int number, long pid, long atNanos) {}
 
     public FirstLines(Path folder) throws IOException, InterruptedException {
-        pipe = folder.resolve("first-lines");
-        Files.deleteIfExists(pipe);
-        if (new ProcessBuilder("mkfifo", pipe.toString()).inheritIO().start().waitFor() != 0) {
+        // A root agent runs tasks as another user, with a /tmp of their own.
+        var run = Path.of("/run");
+        pipe = (Files.isWritable(run) ? run : folder).resolve("moor-bench-" + UUID.randomUUID());
+        if (new ProcessBuilder("mkfifo", "-m", "622", pipe.toString()).inheritIO().start().waitFor() != 0) {
             throw FailedException.refused(
                     "Cannot create a named pipe.",
                     "'mkfifo %s' failed.".formatted(pipe),
@@ -97,5 +99,6 @@ public final class FirstLines implements AutoCloseable {
     @Override
     public void close() throws IOException {
         file.close();
+        Files.deleteIfExists(pipe);
     }
 }
