@@ -47,8 +47,14 @@ final class HostTable {
     synchronized Optional<String> add(Map<ContainerId, Ruleset.Task> added) {
         tasks.putAll(added);
         added.values().stream().map(Ruleset.Task::uid).filter(uid -> uid > 0).forEach(users::add);
-        return update(added.values().stream()
-                .anyMatch(task -> task.protection().isPresent() || task.access().isPresent() || task.confined()));
+        return update(added.values().stream().anyMatch(this::needsComparison));
+    }
+
+    /** A comparison starts nft, which takes longer than the rest of a launch. Without ports to close, the probe is enough. */
+    private boolean needsComparison(Ruleset.Task task) {
+        return task.protection().isPresent()
+                || task.confined()
+                || (task.access().isPresent() && (task.ports().count() > 0 || RuleProbe.isLost(ruleset.table())));
     }
 
     /** Sets whether services are protected, from the next {@link #add} on. */
