@@ -9,6 +9,7 @@ import io.moorage.testing.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -182,7 +183,7 @@ class UpEndToEndTest {
     @Tag("scenarios")
     void shouldStopAsSoonAsItIsReadyWhenItIsATrial() {
         // when
-        var trial = terminal.run("up", "--trial", "--http", "127.0.0.1:0", "--data", data.toString());
+        var trial = terminal.run(InstantSource.system(), "up", "--trial", "--http", "127.0.0.1:0", "--data", data.toString());
 
         // then
         assertThat(trial.errors()).isEmpty();
