@@ -26,7 +26,7 @@ class QuotaEndToEndTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        up = new LocalCluster("batch");
+        up = new LocalCluster("marathon-like");
         terminal = Terminal.at(up);
     }
 
