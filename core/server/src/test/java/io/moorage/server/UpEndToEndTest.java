@@ -183,7 +183,8 @@ class UpEndToEndTest {
     @Tag("scenarios")
     void shouldStopAsSoonAsItIsReadyWhenItIsATrial() {
         // when
-        var trial = terminal.run(InstantSource.system(), "up", "--trial", "--http", "127.0.0.1:0", "--data", data.toString());
+        var trial = terminal.run(
+                InstantSource.system(), "up", "--trial", "--http", "127.0.0.1:0", "--data", data.toString());
 
         // then
         assertThat(trial.errors()).isEmpty();

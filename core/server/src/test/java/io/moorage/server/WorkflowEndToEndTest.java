@@ -103,7 +103,8 @@ class WorkflowEndToEndTest {
         var other = TokenHolder.create(up, "bob --role blue");
         for (var command :
                 List.of("status plain", "results plain", "retry plain", "cancel plain", "outputs plain--make 0")) {
-            assertThat(other.moor(("batch " + command).split(" ", -1)).errors()).containsAnyOf("does not exist", "No batch with ID 'plain' exists");
+            assertThat(other.moor(("batch " + command).split(" ", -1)).errors())
+                    .containsAnyOf("does not exist", "No batch with ID 'plain' exists");
         }
 
         shell("find d -path '*/%s/*' -name %s -delete".formatted(first, TaskFiles.ARCHIVE));

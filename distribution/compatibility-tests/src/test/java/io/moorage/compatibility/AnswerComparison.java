@@ -58,8 +58,12 @@ final class AnswerComparison {
     /** The one break that the changelog lists for these formats: each run of such a job lost what it wrote. */
     private static boolean losesData(GeneratedDefinitions.Submission submission) {
         return submission.url().contains("scheduler")
-                && submission.body().at("/container/volumes").valueStream()
-                        .anyMatch(volume -> Stream.of("hostPath", "external", "secret").noneMatch(volume::hasNonNull));
+                && submission
+                        .body()
+                        .at("/container/volumes")
+                        .valueStream()
+                        .anyMatch(volume ->
+                                Stream.of("hostPath", "external", "secret").noneMatch(volume::hasNonNull));
     }
 
     private static HttpResponse<String> post(ProcessCluster cluster, GeneratedDefinitions.Submission submission)

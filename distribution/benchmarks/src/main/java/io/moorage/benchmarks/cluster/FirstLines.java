@@ -37,7 +37,11 @@ public final class FirstLines implements AutoCloseable {
         // A root agent runs tasks as another user, with a /tmp of their own.
         var run = Path.of("/run");
         pipe = (Files.isWritable(run) ? run : folder).resolve("moor-bench-" + UUID.randomUUID());
-        if (new ProcessBuilder("mkfifo", "-m", "622", pipe.toString()).inheritIO().start().waitFor() != 0) {
+        if (new ProcessBuilder("mkfifo", "-m", "622", pipe.toString())
+                        .inheritIO()
+                        .start()
+                        .waitFor()
+                != 0) {
             throw FailedException.refused(
                     "Cannot create a named pipe.",
                     "'mkfifo %s' failed.".formatted(pipe),

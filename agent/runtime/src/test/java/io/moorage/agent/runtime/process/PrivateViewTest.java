@@ -360,7 +360,8 @@ class PrivateViewTest {
         var other = Files.createDirectory(directory.resolve("other"));
         Files.setAttribute(directory, "unix:mode", 0700);
         try {
-            var probe = "for path in %s %s; do test -d $path && echo found || echo absent; done".formatted(layers, other);
+            var probe =
+                    "for path in %s %s; do test -d $path && echo found || echo absent; done".formatted(layers, other);
             assertThat(agent.output(as(RED, probe))).containsExactly("found", "absent");
         } finally {
             Files.setAttribute(directory, "unix:mode", 0755);

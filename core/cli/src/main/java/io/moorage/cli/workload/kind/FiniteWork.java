@@ -40,7 +40,11 @@ public final class FiniteWork implements NativeRun.Outcome {
     /** Runs the action {@code retry}, and returns the number of tasks that run again. */
     public static int retry(KindClient kind, String id, JsonNode selection) {
         var answer = kind.act(id, "retry", selection);
-        return answer.orFail("Cannot retry the tasks of '%s'.".formatted(kind.reference(id)), answer.status() == 404 ? "Check the ID. 'moor ps' lists the workloads." : kind.remedy(answer, id))
+        return answer.orFail(
+                        "Cannot retry the tasks of '%s'.".formatted(kind.reference(id)),
+                        answer.status() == 404
+                                ? "Check the ID. 'moor ps' lists the workloads."
+                                : kind.remedy(answer, id))
                 .json()
                 .at("/output/retried")
                 .asInt();
