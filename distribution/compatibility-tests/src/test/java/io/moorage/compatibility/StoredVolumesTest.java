@@ -1,13 +1,15 @@
 package io.moorage.compatibility;
 
 import static io.moorage.compatibility.ProcessCluster.CURRENT;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,14 +67,20 @@ class StoredVolumesTest {
     /** Each volume has a line for every task that started on it, in the release and in this version. */
     private void awaitVolumes(String... starts) {
         ProcessCluster.AWAIT.untilAsserted(
-                "the volumes have their data",
-                () -> assertThat(Archives.read(home.resolve("agent/work/named-volumes"))
-                                .entrySet())
-                        .filteredOn(file -> file.getKey().endsWith("/data/starts"))
-                        .map(file -> new String(file.getValue(), UTF_8)
-                                .lines()
-                                .sorted()
-                                .collect(joining(" ")))
-                        .containsExactlyInAnyOrder(starts));
+                "the volumes have their data", () -> assertThat(readStarts()).containsExactlyInAnyOrder(starts));
+    }
+
+    /** Reads no other file, because a snapshot in progress creates and deletes some. */
+    private List<String> readStarts() throws IOException {
+        var all = new ArrayList<String>();
+        try (var volumes = Files.newDirectoryStream(home.resolve("agent/work/named-volumes"))) {
+            for (var volume : volumes) {
+                var file = volume.resolve("data/starts");
+                if (Files.exists(file)) {
+                    all.add(Files.readAllLines(file).stream().sorted().collect(joining(" ")));
+                }
+            }
+        }
+        return all;
     }
 }
