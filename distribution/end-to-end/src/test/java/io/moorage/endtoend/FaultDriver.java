@@ -176,8 +176,8 @@ final class FaultDriver {
         cluster.moor("restore ~/backup --data ~/m0 --recovery-key ~/recovery.key");
         history.add(new Restore(backupStart, history.now()));
         cluster.startMaster(0, "");
-        client.useToken(cluster.createTokens()); // The store with the revocations is lost, so the backup's tokens are
-        // suspended.
+        // The store with the revocations is lost, so the backup's tokens are suspended.
+        client.useToken(cluster.createTokens());
         FaultCluster.await(
                 "the agent rejoins",
                 () -> restoreReport().path("connectedAgents").asInt() == 1);
