@@ -1,0 +1,64 @@
+package io.moorage.api.tenancy;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A separate copy of an application, such as {@code shop/staging}. It runs in a role of its own, so volumes, secrets and tokens
+ * are separate without further rules. The name of that role identifies it, so masters and agents store nothing about it.
+ */
+@Experimental(since = "0.6")
+public record Environment(String application, String name) {
+
+    private static final String LABEL = "[a-z0-9](?:[a-z0-9-]*[a-z0-9])?";
+    private static final Pattern ID = Pattern.compile("(%1$s)/(%1$s)".formatted(LABEL));
+    private static final Pattern IN_ROLE = Pattern.compile("(?:^|/)env\\.(%1$s)\\.(%1$s)(?=/|$)".formatted(LABEL));
+
+    /** Returns the environment that an application's ID names, or empty for the application itself. */
+    public static Optional<Environment> ofId(String id) {
+        var match = ID.matcher(id);
+        return match.matches() ? Optional.of(new Environment(match.group(1), match.group(2))) : Optional.empty();
+    }
+
+    /** Returns the environment to which a role or one of its ancestors belongs. */
+    public static Optional<Environment> of(Role role) {
+        var match = IN_ROLE.matcher(role.value());
+        return match.find() ? Optional.of(new Environment(match.group(1), match.group(2))) : Optional.empty();
+    }
+
+    /** Returns the role above an environment's role, and any other role itself. */
+    public static Role baseOf(Role role) {
+        var match = IN_ROLE.matcher(role.value());
+        if (!match.find()) {
+            return role;
+        }
+        return match.start() == 0 ? Role.DEFAULT : new Role(role.value().substring(0, match.start()));
+    }
+
+    /** Returns the ID of its application workload. */
+    public String id() {
+        return application + "/" + name;
+    }
+
+    /** Returns the role of the copies of a role's workloads: {@code red/env.shop.staging}, or {@code env.shop.staging} for a default role. */
+    public Role role(Role original) {
+        var base = baseOf(original);
+        var own = "env.%s.%s".formatted(application, name);
+        return new Role(ServiceProtection.covers(base) ? base.value() + "/" + own : own);
+    }
+
+    /** Returns the ID of a workload's copy, such as {@code shop/web-staging}. A suffix keeps it in its team's reserved IDs. */
+    public String copyId(String id) {
+        return id + "-" + name;
+    }
+
+    /** Returns the ID that a copy has in the files, or empty if the ID is not that of a copy. */
+    public Optional<String> originalId(String copy) {
+        var suffix = "-" + name;
+        return Optional.of(copy)
+                .filter(id -> id.endsWith(suffix))
+                .map(id -> id.substring(0, id.length() - suffix.length()));
+    }
+}
