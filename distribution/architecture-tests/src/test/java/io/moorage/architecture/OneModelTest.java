@@ -42,7 +42,7 @@ class OneModelTest {
         assertThat(find(module, PASSED_ON, Pattern.compile(""))).isEmpty();
     }
 
-    /** The readers are the importers, the converter, and two classes that look at a file before it is read. */
+    /** The readers are the importers, the converter, and the class that looks at a file before it is read. */
     @Test
     void shouldAskForTheSyntaxOnlyInTheReadersOfTheCli() throws IOException {
         var question = Pattern.compile(
@@ -51,7 +51,7 @@ class OneModelTest {
         assertThat(find(
                         "core/cli",
                         question,
-                        Pattern.compile("(importers|convert)/.*|SkippedFiles|DefinitionVariables")))
+                        Pattern.compile("(importers|convert)/.*|SkippedFiles")))
                 .as("Add a trait or link to Definition, and let each reader set it.")
                 .isEmpty();
     }

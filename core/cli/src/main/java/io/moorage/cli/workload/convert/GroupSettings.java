@@ -3,7 +3,7 @@ package io.moorage.cli.workload.convert;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.workload.definition.ServicePaths;
+import io.moorage.workload.spec.ServicePaths;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Predicate;

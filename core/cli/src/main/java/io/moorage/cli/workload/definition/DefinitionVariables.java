@@ -1,191 +1,32 @@
 package io.moorage.cli.workload.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import io.moorage.cli.client.Json;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
-import io.moorage.workload.format.FieldTable;
-import io.moorage.workload.format.Spelling;
-import java.util.Collection;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.moorage.workload.format.Variables;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/**
- * Replaces {@code ${var.NAME}} in the values of a parsed file. It makes one pass over the parsed values, so an inserted
- * value can neither change the structure nor be expanded again.
- */
+/** Fills the {@link Variables} of a parsed file, and reports errors with their lines. */
 public final class DefinitionVariables {
-    static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_-]*");
-
-    /** Limits the characters that variables insert into one file. */
-    static final int INSERTED_MAX = 16 << 20;
-
-    private static final Pattern REFERENCE =
-            Pattern.compile("(?<escape>\\$)?\\$\\{var\\.(?<name>" + NAME + ")(?::-(?<default>[^}]*))?}");
-
-    private static final Pattern WRONG_CASE = Pattern.compile("\\$\\{(?!var)(?i:var)\\." + NAME);
-
-    /** Keys that hold text in every kind, including the kinds whose fields the CLI does not know. */
-    private static final Set<String> TEXT_KEYS =
-            Set.of("env", "labels", "args", "cmd", "command", "image", "version", "files");
-
-    /** A reference to a variable, as it is written. */
-    public record Reference(String name, String text, Optional<String> byDefault) {}
-
-    private final Map<String, String> values;
-    private final Set<String> used = new HashSet<>();
-    private final SortedMap<String, String> usedInIds = new TreeMap<>();
-    private long inserted;
-
-    public DefinitionVariables(Map<String, String> values) {
-        this.values = new TreeMap<>(values);
-    }
-
-    /** Returns the first reference to each variable in the documents' values. */
-    public static Collection<Reference> references(List<JsonNode> documents) {
-        var references = new LinkedHashMap<String, Reference>();
-        documents.stream()
-                .flatMap(DefinitionVariables::texts)
-                .flatMap(text -> REFERENCE
-                        .matcher(text.substring(0, text.lastIndexOf('}') + 1))
-                        .results())
-                .filter(found -> found.group("escape") == null)
-                .forEach(found -> references.putIfAbsent(
-                        found.group("name"),
-                        new Reference(
-                                found.group("name"), found.group(), Optional.ofNullable(found.group("default")))));
-        return references.values();
-    }
-
-    private static Stream<String> texts(JsonNode node) {
-        return node.isTextual() ? Stream.of(node.asText()) : node.valueStream().flatMap(DefinitionVariables::texts);
-    }
-
-    /** Returns text from which substitution gives the original. */
-    public static String escape(String text) {
-        int end = text.lastIndexOf('}') + 1;
-        return REFERENCE.matcher(text.substring(0, end)).replaceAll("\\$$0") + text.substring(end);
-    }
-
-    /** Returns the sorted names that nothing has referred to. */
-    public List<String> unused() {
-        return values.keySet().stream().filter(name -> !used.contains(name)).toList();
-    }
-
-    /** Returns the values that have become part of the ID of a definition in the format {@code moorage: 1}. */
-    public SortedMap<String, String> usedInIds() {
-        return usedInIds;
-    }
-
-    /** Returns warnings about references and values that are probably mistakes. Call it before substituting. */
-    public List<String> cautions(List<JsonNode> documents) {
-        var references = documents.stream()
-                .flatMap(document -> WRONG_CASE.matcher(Json.compact(document)).results())
-                .map(reference -> "'%s}' is sent as text. To refer to a variable, write 'var' in lower case."
-                        .formatted(reference.group()));
-        // The shell's $(cat FILE) removes only the final line feed.
-        var fromFiles = values.entrySet().stream()
-                .filter(value ->
-                        value.getValue().endsWith("\r") || value.getValue().startsWith("\uFEFF"))
-                .map(value ->
-                        "The value of '%s' keeps its carriage return or byte order mark. If it is from a file, save that as UTF-8 with LF and no mark."
-                                .formatted(value.getKey()));
-        return Stream.concat(references, fromFiles).distinct().toList();
-    }
+    private DefinitionVariables() {}
 
     /** Changes a document in place. The file's text is used only to find the line of an error. */
-    public void substitute(JsonNode document, SourceMap source, String text) {
-        substitute(document, new Position(source, text, 1, false, false, false));
+    public static void substitute(Variables variables, JsonNode document, SourceMap source, String text) {
+        try {
+            variables.substitute(document);
+        } catch (Variables.InvalidReferenceException invalid) {
+            int keyLine = invalid.key().isEmpty() ? 1 : source.line(invalid.object(), invalid.key());
+            throw new InvalidTextException(
+                    lineOf(invalid.reference(), text, keyLine), String.valueOf(invalid.getMessage()));
+        }
     }
 
-    private JsonNode substitute(JsonNode node, Position at) {
-        if (node instanceof ArrayNode array) {
-            for (int i = 0; i < array.size(); i++) {
-                array.set(i, substitute(array.get(i), at));
-            }
-        } else if (node.isObject()) {
-            for (var field : node.properties()) {
-                field.setValue(substitute(field.getValue(), at.below(node, field.getKey())));
-            }
-        } else if (node.isTextual() && node.asText().contains("${var.")) {
-            // Each unclosed reference would be searched to the end.
-            int end = node.asText().lastIndexOf('}') + 1;
-            var references = REFERENCE.matcher(node.asText().substring(0, end));
-            var rest = node.asText().substring(end);
-            boolean whole = rest.isEmpty() && references.matches();
-            var text = references.replaceAll(reference -> Matcher.quoteReplacement(value(reference, at))) + rest;
-            return whole && !at.textOnly() ? new PlainScalar(text) : TextNode.valueOf(text);
-        }
-        return node;
-    }
-
-    private String value(MatchResult reference, Position at) {
-        if (reference.group("escape") != null) {
-            return reference.group().substring(1);
-        }
-        var name = reference.group("name");
-        var byDefault = reference.group("default");
-        var value = byDefault != null && values.getOrDefault(name, "").isEmpty() ? byDefault : values.get(name);
-        if (value == null) {
-            var advice = Spelling.nearest(name, List.copyOf(values.keySet()))
-                    .map(" (did you mean '%s'?)"::formatted)
-                    .orElse("");
-            throw new InvalidTextException(
-                    at.lineOf(reference.group()),
-                    "variable '%1$s' has no value%2$s; pass --var %1$s=VALUE, or write $%3$s for the text itself"
-                            .formatted(name, advice, reference.group()));
-        }
-        if (at.inFiles() && value.contains("{{")) {
-            throw new InvalidTextException(
-                    at.lineOf(reference.group()),
-                    "variable '%s' contains '{{', which the file's template would evaluate; put it in 'env' and insert it from there"
-                            .formatted(name));
-        }
-        used.add(name);
-        if (at.inId()) {
-            usedInIds.put(name, value);
-        }
-        inserted += value.length();
-        if (inserted > INSERTED_MAX) {
-            throw new InvalidTextException(
-                    at.keyLine(), "variables insert more than %d characters".formatted(INSERTED_MAX));
-        }
-        return value;
-    }
-
-    private record Position(
-            SourceMap source, String text, int keyLine, boolean textOnly, boolean inFiles, boolean inId) {
-        Position below(JsonNode object, String key) {
-            return new Position(
-                    source,
-                    text,
-                    source.line(object, key),
-                    textOnly || TEXT_KEYS.contains(key),
-                    inFiles || key.equals("files"),
-                    key.equals("id") && FieldTable.selects(object));
-        }
-
-        /** Only keys have recorded lines, but a list or a block of text continues below its key. */
-        int lineOf(String reference) {
-            var lines = text.lines().toList();
-            return IntStream.rangeClosed(keyLine, lines.size())
-                    .filter(line ->
-                            lines.get(line - 1).replace("$" + reference, "").contains(reference))
-                    .findFirst()
-                    .orElse(keyLine);
-        }
+    /** Only keys have recorded lines, but a list or a block of text continues below its key. */
+    private static int lineOf(String reference, String text, int keyLine) {
+        var lines = text.lines().toList();
+        return IntStream.rangeClosed(keyLine, lines.size())
+                .filter(line -> lines.get(line - 1).replace("$" + reference, "").contains(reference))
+                .findFirst()
+                .orElse(keyLine);
     }
 }

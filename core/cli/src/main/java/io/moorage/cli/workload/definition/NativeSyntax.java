@@ -6,6 +6,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.Definition.Trait;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.workload.format.ScalarTypes;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.spec.TaskFields;
 import java.util.EnumSet;

@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.definition;
 
+import io.moorage.workload.spec.ServicePaths;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -4,6 +4,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.workload.format.Variables;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class VariableOptions {
         files.forEach(file -> values.putAll(UserFile.read(file, VariableOptions::parse)));
         for (var assignment : assignments) {
             var parts = assignment.split("=", 2);
-            if (parts.length < 2 || !DefinitionVariables.NAME.matcher(parts[0]).matches()) {
+            if (parts.length < 2 || !Variables.NAME.matcher(parts[0]).matches()) {
                 throw FailedException.usage(
                         "Invalid value for --var: '%s'.".formatted(parts[0]),
                         "Expected NAME=VALUE. A name has letters, digits, '_' and '-', and starts with a letter or '_'.",
@@ -70,7 +71,7 @@ public final class VariableOptions {
                 throw new InvalidTextException(1, "expected lines of the form 'NAME: VALUE'");
             }
             document.forEachEntry((name, value) -> {
-                if (!DefinitionVariables.NAME.matcher(name).matches() || !value.isTextual()) {
+                if (!Variables.NAME.matcher(name).matches() || !value.isTextual()) {
                     throw new InvalidTextException(
                             source.line(document, name),
                             "expected 'NAME: VALUE' with one value, or \"\" for an empty one; a name has letters, digits, '_' and '-'");

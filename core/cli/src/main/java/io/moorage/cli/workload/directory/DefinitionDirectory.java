@@ -3,9 +3,9 @@ package io.moorage.cli.workload.directory;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.DefinitionVariables;
 import io.moorage.cli.workload.definition.SubmissionOrder;
 import io.moorage.cli.workload.importers.DefinitionFile;
+import io.moorage.workload.format.Variables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public record DefinitionDirectory(List<Definition> definitions, Map<String, Stri
             Pattern.compile("(?m)(?:^[ \\t-]*|[{,]\\s*)[\"']?moorage[\"']?\\s*:|^moorage[^\\w\\n]{0,3}1[ \\t]*$");
 
     public static DefinitionDirectory read(String directory, Map<String, String> values, Consumer<String> warnings) {
-        var variables = new DefinitionVariables(values);
+        var variables = new Variables(values);
         var definitions = new ArrayList<Definition>();
         SkippedFiles skipped;
         try {

@@ -12,6 +12,7 @@ import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,7 +77,7 @@ public final class DefinitionFile {
 
     /** Parses one file of a directory, whose files share their variables. Returns nothing unless it is in the format {@code moorage: 1}. */
     public static List<Definition> parseNative(
-            String file, String text, DefinitionVariables variables, Consumer<String> warnings) {
+            String file, String text, Variables variables, Consumer<String> warnings) {
         var reader = new DefinitionFile(file, warnings);
         var documents = documents(file, text, reader.source);
         if (documents.stream().noneMatch(DefinitionFile::hasMarker)) {
@@ -122,9 +123,9 @@ public final class DefinitionFile {
         }
     }
 
-    private void substitute(List<JsonNode> documents, DefinitionVariables variables, String text) {
+    private void substitute(List<JsonNode> documents, Variables variables, String text) {
         variables.cautions(documents).forEach(caution -> warnings.accept(file + ": " + caution));
-        documents.forEach(document -> variables.substitute(document, source, text));
+        documents.forEach(document -> DefinitionVariables.substitute(variables, document, source, text));
     }
 
     private List<Definition> read(String text, Optional<Map<String, String>> values, Translator translator) {
@@ -145,7 +146,7 @@ public final class DefinitionFile {
             warnings.accept("%s is sent with its ${var.NAME} as text. To fill variables, pass --var or --vars."
                     .formatted(file));
         }
-        var variables = new DefinitionVariables(values.orElse(Map.of()));
+        var variables = new Variables(values.orElse(Map.of()));
         substitute(filled, variables, text);
         variables.unused().forEach(name -> warnings.accept("%s does not use the variable '%s'.".formatted(file, name)));
         documents.forEach(document -> collect(document, "", 1));

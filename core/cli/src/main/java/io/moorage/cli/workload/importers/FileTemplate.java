@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.cli.workload.definition.DefinitionVariables;
 import io.moorage.cli.workload.definition.YamlWriter;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.workload.format.Variables;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,7 +34,7 @@ public final class FileTemplate {
     private final String file;
     private final String text;
     private final Map<String, String> given;
-    private final Map<String, DefinitionVariables.Reference> references = new LinkedHashMap<>();
+    private final Map<String, Variables.Reference> references = new LinkedHashMap<>();
     private final Map<String, String> standIns = new HashMap<>();
     private final Map<String, String> known = new LinkedHashMap<>();
 
@@ -45,7 +45,7 @@ public final class FileTemplate {
         var documents = DefinitionFile.documents(file, text, new SourceMap());
         var taken = text + values.values();
         var prime = BigInteger.valueOf(STAND_IN_MIN);
-        for (var reference : DefinitionVariables.references(documents)) {
+        for (var reference : Variables.references(documents)) {
             do {
                 prime = prime.nextProbablePrime();
             } while (taken.contains(prime.toString()));
@@ -98,14 +98,14 @@ public final class FileTemplate {
                 converted,
                 value -> value.startsWith(BundleManifest.idOf(""))
                         ? value
-                        : pattern.matcher(DefinitionVariables.escape(value))
+                        : pattern.matcher(Variables.escape(value))
                                 .replaceAll(found -> Matcher.quoteReplacement(
                                         Objects.requireNonNull(byStandIn.get(found.group())))));
     }
 
     /** Returns a copy in which nothing is taken for a variable. */
     public static JsonNode escape(JsonNode definition) {
-        return replaceValues(definition, DefinitionVariables::escape);
+        return replaceValues(definition, Variables::escape);
     }
 
     /** Returns a copy with changed text and numbers. A value that changes becomes text. */

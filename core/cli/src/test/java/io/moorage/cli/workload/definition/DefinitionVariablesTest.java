@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.workload.importers.DefinitionFile;
+import io.moorage.workload.format.Variables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ class DefinitionVariablesTest {
 
     @Test
     void shouldLimitTheInsertedText() {
-        var values = Map.of("V", "x".repeat(DefinitionVariables.INSERTED_MAX / 2));
+        var values = Map.of("V", "x".repeat(Variables.INSERTED_MAX / 2));
 
         assertThatThrownBy(() -> parse("id: a\ncmd: " + "${var.V}".repeat(3), values))
                 .hasMessageStartingWith("Line 2: variables insert more than");

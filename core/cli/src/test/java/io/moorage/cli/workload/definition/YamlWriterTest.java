@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.importers.FileTemplate;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.workload.format.Variables;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -59,7 +60,7 @@ class YamlWriterTest {
             var yaml = YamlWriter.of(FileTemplate.escape(original));
 
             var read = YamlReader.parseAll(yaml, new SourceMap()).getFirst();
-            new DefinitionVariables(Map.of()).substitute(read, new SourceMap(), yaml);
+            new Variables(Map.of()).substitute(read);
 
             assertThat(Json.compact(read)).as("seed %d:%n%s", seed, yaml).isEqualTo(Json.compact(original));
         }

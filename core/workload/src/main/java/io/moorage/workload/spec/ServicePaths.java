@@ -1,10 +1,12 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.workload.spec;
 
+import io.moorage.api.Experimental;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Resolves the relative paths by which services and groups depend on others, as the service framework does. */
+@Experimental
 public final class ServicePaths {
     private ServicePaths() {}
 

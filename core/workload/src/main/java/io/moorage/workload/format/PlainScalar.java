@@ -1,9 +1,10 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.workload.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.api.Experimental;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
  * An unquoted YAML value, or the value of a variable. It stays text, exactly as written, unless its field takes a number
  * or a boolean.
  */
+@Experimental
 public final class PlainScalar extends TextNode {
     private static final long serialVersionUID = 1L;
 
@@ -19,7 +21,7 @@ public final class PlainScalar extends TextNode {
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?((0|[1-9]\\d{0,30})(\\.\\d{0,30})?|\\.\\d{1,30})([eE][-+]?\\d{1,3})?");
 
-    PlainScalar(String text) {
+    public PlainScalar(String text) {
         super(text);
     }
 

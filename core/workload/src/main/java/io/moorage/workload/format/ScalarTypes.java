@@ -1,14 +1,14 @@
-package io.moorage.cli.workload.definition;
+package io.moorage.workload.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.moorage.cli.client.Json;
-import io.moorage.workload.format.FieldTable;
-import io.moorage.workload.format.JsonSchema;
+import io.moorage.api.Experimental;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.spec.TaskFields;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * Assigns types to the unquoted YAML values of a definition in the format {@code moorage: 1}. The kind's JSON Schema decides, so that
  * text such as 1.10, 010 or {@code no} stays as it was written.
  */
-final class ScalarTypes {
+@Experimental
+public final class ScalarTypes {
     private static final Pattern EXACT_NUMBER =
             Pattern.compile("0|-?[1-9]\\d{0,8}|(0|-?[1-9]\\d{0,5})\\.\\d{0,2}[1-9]");
     private static final Map<String, JsonNode> SCHEMAS = new ConcurrentHashMap<>();
@@ -29,7 +30,7 @@ final class ScalarTypes {
     private ScalarTypes() {}
 
     /** Changes the definition in place. Of a plugin's kind, only the task fields are known here. */
-    static void apply(ObjectNode definition) {
+    public static void apply(ObjectNode definition) {
         convert(
                 definition,
                 List.of(SCHEMAS.computeIfAbsent(definition.path("kind").asText(), ScalarTypes::schema)));
@@ -81,7 +82,22 @@ final class ScalarTypes {
         // An unknown field may be a plugin's. If that takes text, the master rejects a decimal number and asks for
         // quotes.
         boolean number = EXACT_NUMBER.matcher(plain.asText()).matches() || (!text && (numeric || choices.isEmpty()));
-        return Json.read(Json.compact(number ? plain.toNumber() : plain));
+        return number && plain.toNumber().isNumber()
+                ? asParsed(plain.toNumber().decimalValue())
+                : TextNode.valueOf(plain.asText());
+    }
+
+    /** Returns the node that a JSON parser gives for the number, so that it equals a stored one. */
+    private static JsonNode asParsed(BigDecimal number) {
+        var nodes = JsonNodeFactory.instance;
+        if (number.scale() != 0) {
+            return nodes.numberNode(number.doubleValue());
+        }
+        var whole = number.toBigInteger();
+        if (whole.bitLength() < Integer.SIZE) {
+            return nodes.numberNode(whole.intValue());
+        }
+        return whole.bitLength() < Long.SIZE ? nodes.numberNode(whole.longValue()) : nodes.numberNode(whole);
     }
 
     private static Stream<JsonNode> choices(JsonNode schema) {
