@@ -70,6 +70,7 @@ import io.moorage.master.metrics.MetricsRoutes;
 import io.moorage.master.outbound.WebhookSender;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.allocator.AllocatorHost;
+import io.moorage.master.plugins.http.ApiRequests;
 import io.moorage.master.plugins.http.ChildRequests;
 import io.moorage.master.plugins.http.KindRequests;
 import io.moorage.master.plugins.http.PendingResponses;
@@ -495,6 +496,7 @@ final class MasterFeatures {
                 .listening(
                         "%s:%d".formatted(http.localHost(), port),
                         trust.isPresent() ? resources.data().writeAuthority(trust.get()) : "");
+        plugins.host().callApiWith(new ApiRequests(context, http.localHost(), port)::send);
         publication.ifPresent(node -> node.listening(port));
         // Only now, because a leader gives its plugins the address that it listens on.
         context.loop().start();

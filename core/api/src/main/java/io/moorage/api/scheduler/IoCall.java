@@ -45,6 +45,8 @@ public sealed interface IoCall {
             case CallProvider call -> call.toString().length();
             case CallKind call ->
                 (long) call.request().body().length() + call.request().path().length();
+            case CallApi call ->
+                (long) call.request().body().length() + call.request().path().length();
             case CallChild call -> call.message().length();
             case RunInChild run -> run.command().toString().length();
             case SendHttp send ->
@@ -215,6 +217,38 @@ public sealed interface IoCall {
         @Override
         public String toString() {
             return "CallKind[%s %s]".formatted(request.method(), id);
+        }
+    }
+
+    /**
+     * Sends a request to the native API, with the current rights of the request's caller. Operations on the cluster itself, such as
+     * those on tokens, agents, quotas and plugins, respond with status 403 unless they only read. A path of a workload kind is served
+     * as by {@link CallKind}. The result and the trust that the sender needs are also the same.
+     *
+     * @param id any text; the result repeats it
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    @TypeName("CallApi")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record CallApi(String id, Request request) implements IoCall {
+        /** The prefix of the request's path. */
+        public static final String PATH = "/moorage/v1/";
+
+        public CallApi {
+            Objects.requireNonNull(id);
+            requireSize(request.body());
+            var path = request.path();
+            if (!path.startsWith(PATH) || (path + "/").contains("/../") || (path + "/").contains("/./")) {
+                throw new IllegalArgumentException(
+                        "The path must be below '%s', without dot segments; got '%.200s'.".formatted(PATH, path));
+            }
+        }
+
+        /** Omits the body, which may hold credentials. */
+        @Override
+        public String toString() {
+            return "CallApi[%s %s]".formatted(request.method(), id);
         }
     }
 

@@ -72,6 +72,10 @@ public final class Gate {
         return proxyPolls;
     }
 
+    public Delegations delegations() {
+        return proofs.delegations();
+    }
+
     /** Whether the method of the request changes nothing. */
     public static boolean reads(RoutingContext context) {
         return READING.contains(context.request().method().name().toUpperCase(Locale.ROOT));
@@ -110,6 +114,10 @@ public final class Gate {
 
     /** Identifies the caller and applies the checks that precede the audit log. Responds and returns false if they fail. */
     public boolean authenticate(RoutingContext context, Operation<?, ?> operation) {
+        if (Delegations.forbids(context.request(), operation)) {
+            json(context, 403, "A plugin cannot use this operation for a user. Send the request yourself.");
+            return false;
+        }
         var realm = realm(operation.permission(), reads(context));
         var rules = authority.rules().current();
         var caller = realm.isEmpty()

@@ -24,6 +24,7 @@ final class Proofs {
     private final Tokens tokens;
     private final MasterLoop loop;
     private final InstantSource clock;
+    private final Delegations delegations = new Delegations();
 
     /** What came of it. */
     sealed interface Found {
@@ -46,6 +47,10 @@ final class Proofs {
         this.tokens = tokens;
         this.loop = loop;
         this.clock = clock;
+    }
+
+    Delegations delegations() {
+        return delegations;
     }
 
     Found of(@Nullable String authorization) {
@@ -106,7 +111,7 @@ final class Proofs {
     Found bearer(String token) {
         var claim = tokens.read(token);
         if (claim.isEmpty()) {
-            return new Found.Nobody();
+            return delegations.caller(token).<Found>map(Found.Known::new).orElseGet(Found.Nobody::new);
         }
         return switch (claim.get()) {
             case Tokens.Claim.Owners owners ->

@@ -11,6 +11,7 @@ import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.endpoints.SteadyClock;
@@ -97,6 +98,8 @@ public final class PluginHost implements AutoCloseable {
     private volatile Optional<ChildAccess> childAccess = Optional.empty();
     private volatile Function<Request, CompletableFuture<Response>> kinds =
             request -> CompletableFuture.failedFuture(new IllegalStateException("No kinds are served."));
+    private volatile Function<Request, CompletableFuture<Response>> api =
+            request -> CompletableFuture.failedFuture(new IllegalStateException("The API is not served."));
     private volatile @Nullable HostLinks hosts;
     private volatile @Nullable NodeProviders providers;
     private volatile Supplier<List<ExtensionZips.Loaded>> loadedProviders = List::of;
@@ -463,6 +466,11 @@ public final class PluginHost implements AutoCloseable {
         kinds = requests;
     }
 
+    /** Lets plugins send requests to the native API. Call it before this master leads. */
+    public void callApiWith(Function<Request, CompletableFuture<Response>> requests) {
+        api = requests;
+    }
+
     /** Performs operators' calls about their children. */
     public interface ChildAccess {
         CompletableFuture<Response> call(PluginId sender, boolean trusted, IoCall.CallChild call);
@@ -481,6 +489,13 @@ public final class PluginHost implements AutoCloseable {
 
     CompletableFuture<IoEvent> callKind(IoCall.CallKind call) {
         return callPlugin(call.id(), () -> kinds.apply(call.request()));
+    }
+
+    CompletableFuture<IoEvent> callApi(IoCall.CallApi call) {
+        var request = call.request();
+        boolean ofKind = request.path().startsWith(SchedulerDescription.WORKLOADS_PATH + "/")
+                && answerer(request.path()).isPresent();
+        return callPlugin(call.id(), () -> (ofKind ? kinds : api).apply(request));
     }
 
     /** Uses another thread both ways, so that no thread holds the monitors of two plugins. */

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The streams, outbound requests and metrics of a plugin's current incarnation. Guarded by the plugin's monitor. */
 final class PluginIo {
@@ -55,7 +56,8 @@ final class PluginIo {
                     Optional.ofNullable(streams.remove(close.requestId())).ifPresent(ResponseStream::end);
                 case IoCall.SendHttp send -> send(incarnation, send);
                 case IoCall.CallProvider provider -> callProvider(incarnation, provider);
-                case IoCall.CallKind kind -> callKind(incarnation, kind);
+                case IoCall.CallKind kind -> callForUser(incarnation, kind.id(), () -> host.callKind(kind));
+                case IoCall.CallApi api -> callForUser(incarnation, api.id(), () -> host.callApi(api));
                 case IoCall.CallChild child ->
                     callChild(
                             incarnation,
@@ -139,16 +141,16 @@ final class PluginIo {
         }
     }
 
-    private void callKind(Incarnation incarnation, IoCall.CallKind call) {
+    private void callForUser(Incarnation incarnation, String id, Supplier<CompletableFuture<IoEvent>> call) {
         if (!host.isTrusted(plugin.source())) {
             var message = "Plugin '%s' may not submit workloads. Install it, and start the masters with --trust %s."
                     .formatted(plugin.id().value(), plugin.id().value());
-            deliver(incarnation, new IoEvent.HttpFailed(call.id(), IoEvent.FailureCause.NOT_ALLOWED, message));
+            deliver(incarnation, new IoEvent.HttpFailed(id, IoEvent.FailureCause.NOT_ALLOWED, message));
         } else if (kindCalls.size() >= IoCall.SendHttp.IN_FLIGHT_MAX) {
             var message = "The plugin already has %d requests in flight.".formatted(kindCalls.size());
-            deliver(incarnation, new IoEvent.HttpFailed(call.id(), IoEvent.FailureCause.TOO_MANY, message));
+            deliver(incarnation, new IoEvent.HttpFailed(id, IoEvent.FailureCause.TOO_MANY, message));
         } else {
-            await(incarnation, host.callKind(call), kindCalls);
+            await(incarnation, call.get(), kindCalls);
         }
     }
 

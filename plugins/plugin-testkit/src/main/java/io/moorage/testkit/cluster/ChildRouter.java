@@ -16,17 +16,20 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Plays the master's part in operators' calls about their children, and in calls to hosted kinds. */
+/** Plays the master's part in operators' calls about their children, and in calls to hosted kinds and the native API. */
 final class ChildRouter {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration COMMAND_TIME = Duration.ofMillis(20);
+    private static final Duration API_TIME = Duration.ofMillis(2);
 
     private final SimCluster cluster;
     private final Map<PluginId, WatchedFactory> plugins;
     private final Supplier<List<RunningTask>> tasks;
     private BiFunction<RunningTask, List<String>, CommandResult> commands = (task, command) -> new CommandResult(0, "");
+    private Function<Request, Optional<Response>> api = request -> Optional.empty();
     private boolean trusted;
 
     ChildRouter(SimCluster cluster, Map<PluginId, WatchedFactory> plugins, Supplier<List<RunningTask>> tasks) {
@@ -37,6 +40,10 @@ final class ChildRouter {
 
     void runCommandsWith(BiFunction<RunningTask, List<String>, CommandResult> function) {
         commands = function;
+    }
+
+    void serveApiWith(Function<Request, Optional<Response>> function) {
+        api = function;
     }
 
     void trust() {
@@ -61,8 +68,18 @@ final class ChildRouter {
                     response -> results.accept(new IoEvent.HttpResponded(child.id(), response)));
         } else if (call instanceof IoCall.CallKind(var id, var request)
                 && server(request.path()).isPresent()) {
-            var kind = request.path().substring(SchedulerDescription.WORKLOADS_PATH.length() + 1);
-            send(kind, request, response -> results.accept(new IoEvent.HttpResponded(id, response)));
+            sendToKind(id, request, results);
+            return true;
+        } else if (call instanceof IoCall.CallApi(var id, var request)) {
+            if (request.path().startsWith(SchedulerDescription.WORKLOADS_PATH + "/")
+                    && server(request.path()).isPresent()) {
+                sendToKind(id, request, results);
+            } else {
+                cluster.world().after(API_TIME, () -> {
+                    var response = api.apply(request).orElseGet(() -> message(404, "Path not found."));
+                    results.accept(new IoEvent.HttpResponded(id, response));
+                });
+            }
             return true;
         } else if (call instanceof IoCall.RunInChild run) {
             send(
@@ -75,6 +92,11 @@ final class ChildRouter {
                                             run.id(), response.status() == 204 ? execute(run) : response))));
         }
         return call instanceof IoCall.CallChild || call instanceof IoCall.RunInChild;
+    }
+
+    private void sendToKind(String id, Request request, Consumer<IoEvent> results) {
+        var kind = request.path().substring(SchedulerDescription.WORKLOADS_PATH.length() + 1);
+        send(kind, request, response -> results.accept(new IoEvent.HttpResponded(id, response)));
     }
 
     private void send(String kind, Request request, Consumer<Response> onResponse) {

@@ -9,6 +9,8 @@ import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
 import io.moorage.api.Stable;
 import io.moorage.api.Value;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.engine.state.AdmittedAgent.Standing;
@@ -35,6 +37,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * A deterministic cluster that hosts a scheduler in simulated time. It runs the production master and agent engines
@@ -172,6 +175,17 @@ public final class SimulatedCluster {
      */
     public void onCommand(BiFunction<RunningTask, List<String>, CommandResult> function) {
         router.runCommandsWith(function);
+    }
+
+    /**
+     * Plays the native API for {@link io.moorage.api.scheduler.IoCall.CallApi} from now on, except the paths of hosted kinds. Without a
+     * response, the status is 404.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public void onApiCall(Function<Request, Optional<Response>> function) {
+        router.serveApiWith(function);
     }
 
     /** Lets operators take over workloads from now on, as {@code --trust} does. */

@@ -97,7 +97,7 @@ public final class FakeIo {
         return List.copyOf(awaited.keySet());
     }
 
-    /** Responds to each {@link IoCall.CallKind} from now on. Without a response, the call fails. */
+    /** Responds to each {@link IoCall.CallKind} and {@link IoCall.CallApi} from now on. Without a response, the call fails. */
     public void serveKinds(Function<Request, Optional<Response>> server) {
         kinds = server;
     }
@@ -122,10 +122,8 @@ public final class FakeIo {
                 results.accept(failure(send.id(), IoEvent.FailureCause.TOO_MANY));
             case IoCall.SendHttp send -> exchanges.add(new Exchange(send, now.plus(send.timeout()), results));
             case IoCall.CallProvider provider -> providers.perform(provider, results);
-            case IoCall.CallKind kind ->
-                results.accept(kinds.apply(kind.request())
-                        .<IoEvent>map(response -> new IoEvent.HttpResponded(kind.id(), response))
-                        .orElseGet(() -> failure(kind.id(), IoEvent.FailureCause.CONNECTION)));
+            case IoCall.CallKind kind -> results.accept(serve(kind.id(), kind.request()));
+            case IoCall.CallApi api -> results.accept(serve(api.id(), api.request()));
             case IoCall.CallChild child -> results.accept(failure(child.id(), IoEvent.FailureCause.CONNECTION));
             case IoCall.RunInChild run -> results.accept(failure(run.id(), IoEvent.FailureCause.CONNECTION));
             case IoCall.ReadUsage read ->
@@ -162,6 +160,12 @@ public final class FakeIo {
         withdrawals.clear();
         providers.reset();
         metrics = List.of();
+    }
+
+    private IoEvent serve(String id, Request request) {
+        return kinds.apply(request)
+                .<IoEvent>map(response -> new IoEvent.HttpResponded(id, response))
+                .orElseGet(() -> failure(id, IoEvent.FailureCause.CONNECTION));
     }
 
     private void open(RequestId id, Consumer<IoEvent> results) {
