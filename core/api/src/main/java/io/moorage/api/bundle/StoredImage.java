@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * A container image in the cluster's store, which a task names as {@code stored:sha256:HEX} in place of a registry's image. It is a
- * bundle of the task's role whose first part is the {@link #marker}.
+ * bundle whose first part is the {@link #marker}.
  *
  * @param bundleId {@code sha256:HEX}; not the ID that Docker gives the image
  */

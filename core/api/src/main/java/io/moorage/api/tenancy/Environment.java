@@ -37,6 +37,17 @@ public record Environment(String application, String name) {
         return match.start() == 0 ? Role.DEFAULT : new Role(role.value().substring(0, match.start()));
     }
 
+    /** Returns whether the tasks of one role may use the other's bundles by ID, as a promotion and its rollback need. */
+    public static boolean shareBundles(Role one, Role other) {
+        return one.equals(other)
+                || ((of(one).isPresent() || of(other).isPresent())
+                        && orDefault(baseOf(one)).equals(orDefault(baseOf(other))));
+    }
+
+    private static Role orDefault(Role role) {
+        return role.value().equals("stateful") ? Role.DEFAULT : role;
+    }
+
     /** Returns the ID of its application workload. */
     public String id() {
         return application + "/" + name;

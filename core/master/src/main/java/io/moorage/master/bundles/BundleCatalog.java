@@ -5,6 +5,7 @@ import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.master.server.HttpException;
 import io.moorage.protocol.api.BundleApi;
 import java.io.IOException;
@@ -205,10 +206,12 @@ final class BundleCatalog {
         locked(() -> {
             var owner = owner(id, allowed);
             var digest = BundleManifest.digestOf(id);
-            if (!force && inUse.digests().contains(digest)) {
+            // After a promotion, workloads outside an environment depend on its bundles.
+            boolean forced = force && allowed.test(Environment.baseOf(owner.role()));
+            if (!forced && inUse.digests().contains(digest)) {
                 throw new HttpException(409, "A definition, an earlier version of one or a task refers to the bundle.");
             }
-            if (!force && inBackups.digests().contains(digest)) {
+            if (!forced && inBackups.digests().contains(digest)) {
                 throw new HttpException(409, "A backup refers to the bundle.");
             }
             owner.remove(digest);
@@ -232,12 +235,20 @@ final class BundleCatalog {
                 .orElseThrow(() -> new HttpException(409, "Bundle '%s' cannot be read.".formatted(id))));
     }
 
+    /** Returns the role that has the manifest with this digest, if it is an allowed one. */
+    Optional<Role> roleOf(String digest, Predicate<Role> allowed) throws IOException {
+        return locked(() -> find(digest, allowed).map(RoleBundles::role));
+    }
+
     private RoleBundles owner(String id, Predicate<Role> allowed) {
-        var digest = BundleManifest.isId(id) ? BundleManifest.digestOf(id) : "";
+        return find(BundleManifest.isId(id) ? BundleManifest.digestOf(id) : "", allowed)
+                .orElseThrow(() -> missing(id));
+    }
+
+    private Optional<RoleBundles> find(String digest, Predicate<Role> allowed) {
         return roles.values().stream()
                 .filter(one -> one.bundles().containsKey(digest) && allowed.test(one.role()))
-                .findFirst()
-                .orElseThrow(() -> missing(id));
+                .findFirst();
     }
 
     static HttpException missing(String id) {

@@ -8,6 +8,7 @@ import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.engine.command.plugins.StoredAlerts;
 import io.moorage.engine.command.tasks.BundleAccess;
 import io.moorage.link.LinkProtocol;
@@ -215,7 +216,6 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
             // The state with this launch may not be published yet.
             return failure(request, Availability.RETRY, "the master knows no starting task that needs it");
         }
-        var keys = BundleKeys.of(request.role());
         try {
             if (!BundleManifest.isDigest(request.sha256()) || request.offset() < 0) {
                 return failure(request, Availability.LOST, "the request is invalid");
@@ -225,8 +225,9 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
                 var grant = grants.issue(Grant.toRead(name(), request.role())).grant();
                 return new ToAgent.InputData(request.requestId(), new ToAgent.InputData.Download(path, grant));
             }
-            var key = request.manifest() ? keys.manifest(request.sha256()) : keys.part(request.sha256());
-            var data = store.get().read(key, request.offset(), LinkProtocol.FILE_CHUNK_BYTES_MAX);
+            var data = request.manifest()
+                    ? readManifest(request)
+                    : readChunk(BundleKeys.of(request.role()).part(request.sha256()), request);
             return new ToAgent.InputData(request.requestId(), Availability.READ, Blob.of(data));
         } catch (NoSuchFileException missing) {
             return failure(
@@ -238,6 +239,22 @@ public final class Bundles implements StoreArea.Open, AutoCloseable {
             LOG.debug("Cannot read a bundle.", e);
             return failure(request, Availability.RETRY, "the masters cannot read their store");
         }
+    }
+
+    /** A manifest names its role, from which the agent then requests the parts. */
+    private byte[] readManifest(ToMaster.ReadBundle request) throws IOException {
+        try {
+            return readChunk(BundleKeys.of(request.role()).manifest(request.sha256()), request);
+        } catch (NoSuchFileException missing) {
+            var owner = catalog()
+                    .roleOf(request.sha256(), role -> Environment.shareBundles(role, request.role()))
+                    .orElseThrow(() -> missing);
+            return readChunk(BundleKeys.of(owner).manifest(request.sha256()), request);
+        }
+    }
+
+    private byte[] readChunk(String key, ToMaster.ReadBundle request) throws IOException {
+        return store.get().read(key, request.offset(), LinkProtocol.FILE_CHUNK_BYTES_MAX);
     }
 
     private static ToAgent failure(ToMaster.ReadBundle request, Availability availability, String cause) {

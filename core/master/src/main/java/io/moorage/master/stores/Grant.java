@@ -1,6 +1,7 @@
 package io.moorage.master.stores;
 
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.Environment;
 import java.util.Optional;
 
 /**
@@ -13,8 +14,9 @@ public record Grant(String area, Role role, Optional<Role> tenant, boolean write
         return new Grant(area, role, Optional.empty(), false);
     }
 
-    /** Returns whether another role's objects count against the same quota. */
+    /** Returns whether another role's objects count against the same quota. Environments use that of the role above them. */
     public boolean sharesQuotaWith(Role other) {
-        return tenant.map(other::within).orElse(other.equals(role));
+        var base = Environment.baseOf(other);
+        return tenant.map(Environment::baseOf).map(base::within).orElse(base.equals(Environment.baseOf(role)));
     }
 }

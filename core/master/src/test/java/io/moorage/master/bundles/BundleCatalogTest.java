@@ -12,6 +12,7 @@ import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.stores.EncryptedStore;
+import io.moorage.master.stores.Grant;
 import io.moorage.protocol.api.BundleApi;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Keyring;
@@ -95,6 +96,31 @@ class BundleCatalogTest {
 
         catalog.remove(image, false, role -> true);
         assertThat(catalog.findBuilt(TEAM, key)).isEmpty();
+    }
+
+    @Test
+    void shouldKeepAnEnvironmentsTokenFromRemovingABundleThatIsInUse() throws IOException {
+        var staging = new Role("team/env.shop.staging");
+        var id = upload(staging, 1).id();
+        inUse.add(BundleManifest.digestOf(id));
+
+        assertRejected(409, "refers to the bundle", () -> catalog.remove(id, true, staging::equals));
+        catalog.remove(id, true, role -> role.within(TEAM));
+
+        assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void shouldChargeTheBundlesOfAnEnvironmentToItsTeam() throws IOException {
+        var staging = new Role("team/env.shop.staging");
+        upload(TEAM, 1, 2);
+        var grant = new Grant("bundles", staging, Optional.of(staging), true);
+
+        assertRejected(
+                413,
+                "quota",
+                () -> catalog.create(
+                        new BundleCatalog.Account(staging, grant::sharesQuotaWith), manifest(staging, 3, 4)));
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets a task run an image that came with a task's credentials only after its own role has pulled it, as in Kubernetes'
- * KEP-2535. One that came with the agent's credentials is open to the tasks that may use those. A stored image runs only under its stored name, for its own role. Blocks; thread-safe.
+ * KEP-2535. One that came with the agent's credentials is open to the tasks that may use those. A stored image runs only under its stored name, for the roles that may use it. Blocks; thread-safe.
  *
  * <p>A role keeps its access until the image is removed, even if its login is revoked. Agents that share an engine do not
  * know of each other's pulls.

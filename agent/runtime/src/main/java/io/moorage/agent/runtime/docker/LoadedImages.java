@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ final class LoadedImages {
 
     synchronized boolean allows(String name, Role role) {
         var entry = byName.get(name);
-        return entry != null && entry.role().equals(role);
+        return entry != null && Environment.shareBundles(entry.role(), role);
     }
 
     /** Returns whether the image may be run only by a stored name. One that has a tag or digest came by another way too. */

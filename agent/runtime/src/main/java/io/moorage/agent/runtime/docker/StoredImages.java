@@ -87,7 +87,7 @@ public final class StoredImages {
     }
 
     /**
-     * Makes sure that the engine has the image, and that it is the role's own.
+     * Makes sure that the engine has the image, and that the role may use it.
      *
      * @return why that failed, and what to do
      */
@@ -116,12 +116,13 @@ public final class StoredImages {
 
     private Optional<String> fetch(Role role, StoredImage image, Consumer<String> progress)
             throws EngineUnavailableException, InterruptedException {
-        ImageLayout layout;
+        ImageDownloads.Found found;
         try {
-            layout = transfers.join().downloads().layout(role, image);
+            found = transfers.join().downloads().find(role, image);
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
+        var layout = found.layout();
         var architecture = engine.info().path("Architecture").asText();
         if (!layout.config().runsOn(architecture)) {
             var platform = ImageConfig.platformOf(architecture);
@@ -135,7 +136,7 @@ public final class StoredImages {
                 .sum();
         return collector.add(layout.config().imageId(), OptionalLong.of(bytes), () -> {
             try {
-                loadMissingLayers(role, image, layout, progress);
+                loadMissingLayers(found.owner(), image, layout, progress);
                 return Optional.empty();
             } catch (IOException e) {
                 // In lower case, as the engine reports a full disk, so that the collector makes room.

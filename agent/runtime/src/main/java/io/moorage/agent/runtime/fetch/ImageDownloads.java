@@ -18,12 +18,15 @@ public final class ImageDownloads {
         this.bundles = bundles;
     }
 
-    /** Fails unless the image is the role's own. */
-    public ImageLayout layout(Role role, StoredImage image) throws IOException, InterruptedException {
+    /** An image, and the role that has its layers. */
+    public record Found(Role owner, ImageLayout layout) {}
+
+    /** Fails unless the role may use the image. */
+    public Found find(Role role, StoredImage image) throws IOException, InterruptedException {
         try {
             var manifest = BundleManifest.decode(
                     bundles.download(role, BundleManifest.digestOf(image.bundleId()), Optional.empty()));
-            return ImageLayout.read(manifest, part -> download(role, part));
+            return new Found(manifest.role(), ImageLayout.read(manifest, part -> download(manifest.role(), part)));
         } catch (IllegalArgumentException e) {
             throw new IOException("its manifest is damaged, or newer than this agent", e);
         }

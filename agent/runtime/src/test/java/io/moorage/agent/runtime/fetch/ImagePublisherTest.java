@@ -43,7 +43,7 @@ class ImagePublisherTest {
         Files.delete(layer);
 
         assertThat(publish(SHOP, "out/image")).isEqualTo(stored);
-        var layout = store.fetcher.imageDownloads().layout(SHOP, stored);
+        var layout = store.fetcher.imageDownloads().find(SHOP, stored).layout();
         assertThat(store.fetcher.imageDownloads().open(SHOP, layout.layers().getFirst()))
                 .hasBinaryContent(LAYER);
     }

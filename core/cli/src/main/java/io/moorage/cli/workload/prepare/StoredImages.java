@@ -1,7 +1,9 @@
 package io.moorage.cli.workload.prepare;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
 import io.moorage.api.bundle.StoredImage;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
@@ -22,7 +24,10 @@ public final class StoredImages implements Preparation {
                 .filter(bundle -> bundle.image().equals(Optional.of(image.name())))
                 .map(BundleApi.Bundle::role)
                 .findFirst();
-        if (!owner.equals(Optional.of(role))) {
+        // An environment's token cannot list the other bundles that its tasks may use.
+        boolean usable = owner.map(other -> Environment.shareBundles(new Role(other), new Role(role)))
+                .orElseGet(() -> Environment.of(new Role(role)).isPresent());
+        if (!usable) {
             throw FailedException.refused(
                     "Cannot use the image '%s'.".formatted(StoredImage.abbreviate(image.name())),
                     owner.map(other ->

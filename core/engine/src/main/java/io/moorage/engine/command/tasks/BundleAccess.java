@@ -7,10 +7,11 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.bundle.StoredImage;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.engine.state.ClusterState;
 import java.util.stream.Stream;
 
-/** Decides whether the master serves a bundle. An agent can read only those of a role for which it is starting a task with one. */
+/** Decides whether the master serves a bundle. An agent can read only those that a task which it is starting could use. */
 public final class BundleAccess {
     private BundleAccess() {}
 
@@ -18,7 +19,7 @@ public final class BundleAccess {
         return state.agent(requester).stream()
                 .flatMap(agent -> agent.tasks().values().stream())
                 .filter(task -> task.latest() == TaskState.TASK_STAGING || task.latest() == TaskState.TASK_STARTING)
-                .anyMatch(task -> task.role().equals(role)
+                .anyMatch(task -> Environment.shareBundles(task.role(), role)
                         && bundles(task.info()).findAny().isPresent());
     }
 
