@@ -14,6 +14,7 @@ public final class SecretRules {
     private static final int INLINE_BYTES_MAX = 256 * 1024;
     private static final int LENGTH_MAX = 256;
     private static final Pattern NAME = Pattern.compile("/?\\w[\\w.-]*(/\\w[\\w.-]*)*");
+    private static final Pattern VERSION = Pattern.compile("[1-9][0-9]{0,8}");
 
     /** The agent passes variables that a shell cannot set on a command line, where other users could read them. */
     private static final Pattern VARIABLE =
@@ -26,6 +27,37 @@ public final class SecretRules {
                 name.length() <= LENGTH_MAX && NAME.matcher(name).matches(),
                 "Invalid secret name '%.60s'. Use up to 256 letters, digits, '_', '.', '-' and '/'; no segment may be empty or start with '.' or '-'."
                         .formatted(name));
+    }
+
+    /** Checks how a task names a secret: {@code NAME} for the newest version, or {@code NAME@3}. */
+    public static Optional<String> referenceProblem(String reference) {
+        var name = withoutVersion(reference);
+        return nameProblem(name)
+                .or(() -> unless(
+                        name.equals(reference) || version(reference).isPresent(),
+                        "Invalid version in secret '%.60s'. Write a number from 1 after the '@'."
+                                .formatted(reference)));
+    }
+
+    public static String withoutVersion(String reference) {
+        int at = reference.indexOf('@');
+        return at < 0 ? reference : reference.substring(0, at);
+    }
+
+    /** Returns the version of {@code NAME@3}. */
+    public static Optional<Integer> version(String reference) {
+        int at = reference.indexOf('@');
+        return Optional.of(reference.substring(at + 1))
+                .filter(number -> at >= 0 && VERSION.matcher(number).matches())
+                .map(Integer::valueOf);
+    }
+
+    /** Checks a reference that has a field, such as {@code onChange}, which applies only to the newest version. */
+    public static Optional<String> pinProblem(String reference, String field) {
+        return unless(
+                version(reference).isEmpty(),
+                "The secret '%.60s' has a version, so it cannot have '%s'. Remove one of them."
+                        .formatted(reference, field));
     }
 
     public static Optional<String> variableProblem(String name) {

@@ -14,14 +14,10 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The writer of {@link TaskFields}. It reports the settings of the older syntax that they cannot express. */
 record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
-    private static final Pattern SECRET_TAG = Pattern.compile("(?<!\\\\)(\\{\\{\\s*secret\\s+)([^\\s}]+)");
-
     TaskFieldWriter {
         spec = ImageSettingsFields.takeFromVariables(spec);
     }
@@ -136,11 +132,7 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
     private void files() {
         var files = new TreeMap<String, JsonNode>();
         spec.files().forEach((path, file) -> {
-            var text = file.secrets().isEmpty()
-                    ? file.text()
-                    : SECRET_TAG
-                            .matcher(file.text())
-                            .replaceAll(tag -> Matcher.quoteReplacement(tag.group(1) + secret(tag.group(2))));
+            var text = file.secrets().isEmpty() ? file.text() : SecretUses.renameInTemplate(file.text(), this::secret);
             var entry = JsonText.object().put("text", text).put("template", file.template());
             file.onChange().ifPresent(reaction -> entry.put("onChange", reaction.word()));
             files.put(path, entry);
