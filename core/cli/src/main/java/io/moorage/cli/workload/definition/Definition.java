@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.workload.prepare.PreparedTasks;
 import io.moorage.workload.spec.SharedFields;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * One workload definition from a file. Its reader has set everything that later steps must know about it.
@@ -105,13 +105,7 @@ public record Definition(
 
     /** Returns the definition and those of its parts that can have task fields. */
     public static List<ObjectNode> tasks(ObjectNode json) {
-        return Stream.concat(
-                        Stream.of(json),
-                        Stream.of("steps", "containers", "components")
-                                .flatMap(field -> json.path(field).valueStream()))
-                .filter(JsonNode::isObject)
-                .map(ObjectNode.class::cast)
-                .toList();
+        return PreparedTasks.of(json);
     }
 
     /** Returns the {@link #tasks} whose {@code workdir} is a local directory. */

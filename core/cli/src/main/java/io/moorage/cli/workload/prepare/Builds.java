@@ -13,19 +13,21 @@ import io.moorage.cli.workdir.BuildContext;
 import io.moorage.cli.workload.definition.NativeSyntax;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.protocol.api.BundleApi;
+import io.moorage.workload.prepare.BuildRequest;
 import io.moorage.workload.spec.BuildField;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Replaces {@code build} with the image that the cluster builds, or has built from the same files before. */
 public final class Builds implements Preparation {
     private static final String FIELD = BuildField.FIELD.name();
     private static final String IMAGE = "image";
+    private static final int NAME_LENGTH_MAX = 32;
 
     private final Map<List<Path>, BuildContext> contexts = new HashMap<>();
 
@@ -41,39 +43,54 @@ public final class Builds implements Preparation {
 
     @Override
     public boolean appliesTo(ObjectNode task) {
-        return task.hasNonNull(FIELD) && !task.path(BuildField.ONLY.name()).asBoolean();
+        return BuildRequest.appliesTo(task);
     }
 
     @Override
     public void stub(ObjectNode task) {
-        setImage(task, new StoredImage(PLACEHOLDER).name());
+        BuildRequest.setImage(task, new StoredImage(PLACEHOLDER).name());
     }
 
     @Override
     public void prepare(ObjectNode task, Destination to) throws InterruptedException {
-        var build = BuildRequest.read(task, to.definition());
+        var build = BuildRequest.read(
+                task,
+                errors -> FailedException.refused(
+                        "Invalid 'build' in '%s', line %d."
+                                .formatted(
+                                        to.definition().file(),
+                                        to.definition().source().line(task, FIELD)),
+                        String.join("\n", errors),
+                        "Fix the file and retry."));
         var directory = to.path(task, FIELD, build.context());
         var context = contexts.computeIfAbsent(
                 List.of(directory, dockerfile(directory, build, to)),
                 paths -> BuildContext.of(to.verb(), to.master(), directory, paths.getLast()));
         var fields = build.fields(context.bundle().id(to.role()), context.dockerfile());
-        var key = BundleManifest.digest(Json.compact(fields).getBytes(StandardCharsets.UTF_8));
+        var key = BuildRequest.key(fields);
         var known = find(key, to);
         if (known.isPresent()) {
-            setImage(task, known.get());
+            BuildRequest.setImage(task, known.get());
         } else if (to.dryRun()) {
             to.verb()
                     .surroundings()
                     .err()
                     .println("Would build the image of '%s'."
                             .formatted(to.definition().id()));
-            setImage(task, new StoredImage(BundleManifest.idOf(key)).name());
+            BuildRequest.setImage(task, new StoredImage(BundleManifest.idOf(key)).name());
         } else {
             context.bundle().upload(to.role());
-            var image = run(build.job(fields, to.definition().id(), to.role()), to);
+            var image = run(build.job(jobId(to), fields, to.definition().id(), to.role()), to);
             remember(key, image, to);
-            setImage(task, image);
+            BuildRequest.setImage(task, image);
         }
+    }
+
+    /** Each command has its own job, because it deletes the job when it ends. */
+    private static String jobId(Destination to) {
+        var workload = to.definition().id();
+        var name = workload.substring(0, Math.min(workload.length(), NAME_LENGTH_MAX));
+        return "build-%s-%.8s".formatted(name, UUID.randomUUID()).replaceAll("[^A-Za-z0-9]+", "-");
     }
 
     private static Path dockerfile(Path directory, BuildRequest build, Destination to) {
@@ -121,14 +138,5 @@ public final class Builds implements Preparation {
 
     private static String failure(Destination to) {
         return "Cannot build the image of '%s'.".formatted(to.definition().id());
-    }
-
-    private static void setImage(ObjectNode task, String name) {
-        task.remove(FIELD);
-        if (task.path(IMAGE) instanceof ObjectNode options) {
-            options.put("name", name);
-        } else {
-            task.put(IMAGE, name);
-        }
     }
 }

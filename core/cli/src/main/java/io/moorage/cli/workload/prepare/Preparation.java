@@ -1,8 +1,8 @@
 package io.moorage.cli.workload.prepare;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.workload.prepare.PreparedTasks;
 
 /**
  * One kind of local input in a task's fields. A task is a definition, or one of its steps, containers or components. One
@@ -10,7 +10,7 @@ import io.moorage.cli.workload.definition.Definition;
  */
 public interface Preparation {
     /** A valid ID that names no bundle. */
-    String PLACEHOLDER = BundleManifest.idOf("0".repeat(64));
+    String PLACEHOLDER = PreparedTasks.PLACEHOLDER;
 
     /** Returns what a definition must declare to have this input prepared. */
     default Definition.Trait trait() {

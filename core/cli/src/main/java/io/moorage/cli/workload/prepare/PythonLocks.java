@@ -9,6 +9,8 @@ import io.moorage.cli.workdir.Git;
 import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.cli.workdir.Selection;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.workload.prepare.PythonInputs;
+import io.moorage.workload.prepare.PythonJobs;
 import io.moorage.workload.spec.PythonSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Resolves {@code python.requirements} in the cluster, installs the result once as a trial, and adds its lock to the definition.
@@ -28,20 +31,7 @@ final class PythonLocks implements Preparation {
     private static final String SOURCE = "source";
     private static final String LOCK = "lock";
 
-    private final Map<Inputs, String> resolved = new HashMap<>();
-
-    /** What a lock depends on. The bundle's ID covers the role and the content of the files. */
-    private record Inputs(String source, String requirements, String version, List<String> extras) {
-        static Inputs of(JsonNode python) {
-            return new Inputs(
-                    python.path(SOURCE).asText(),
-                    python.isTextual()
-                            ? python.asText()
-                            : python.path(REQUIREMENTS).asText(),
-                    python.path("version").asText(),
-                    PythonJobs.extras(python));
-        }
-    }
+    private final Map<PythonInputs, String> resolved = new HashMap<>();
 
     @Override
     public Definition.Trait trait() {
@@ -50,8 +40,7 @@ final class PythonLocks implements Preparation {
 
     @Override
     public boolean appliesTo(ObjectNode task) {
-        var python = task.path(PythonSpec.NAME);
-        return python.isTextual() || (python.path(REQUIREMENTS).isTextual() && !python.hasNonNull(LOCK));
+        return PythonInputs.needsLock(task.path(PythonSpec.NAME));
     }
 
     @Override
@@ -61,20 +50,20 @@ final class PythonLocks implements Preparation {
 
     @Override
     public void prepare(ObjectNode task, Destination to) throws InterruptedException {
-        var given = Inputs.of(task.get(PythonSpec.NAME)).requirements();
+        var given = PythonInputs.of(task.get(PythonSpec.NAME)).requirements();
         var file = to.path(task, PythonSpec.NAME, given);
         var python = expand(task);
         try {
             var source = PythonSource.read(to.path(task, PythonSpec.NAME, "."), file);
             python.put(
                     SOURCE, source.files().isEmpty() ? bundle(selection(source, to), to) : bundle(source.files(), to));
-            var inputs = Inputs.of(python);
+            var inputs = PythonInputs.of(python);
             var stored = stored(to);
             stored.forEach(earlier ->
-                    resolved.putIfAbsent(Inputs.of(earlier), earlier.path(LOCK).asText()));
+                    resolved.putIfAbsent(PythonInputs.of(earlier), earlier.path(LOCK).asText()));
             if (!resolved.containsKey(inputs) && !to.dryRun()) {
                 var earlierLock = stored.stream()
-                        .filter(earlier -> Inputs.of(earlier).requirements().equals(given))
+                        .filter(earlier -> PythonInputs.of(earlier).requirements().equals(given))
                         .map(earlier -> earlier.path(LOCK).asText())
                         .findFirst();
                 resolved.put(inputs, resolve(task, source, earlierLock, to));
@@ -92,13 +81,13 @@ final class PythonLocks implements Preparation {
             throws IOException, InterruptedException {
         var python = expand(task).deepCopy();
         var file = python.get(REQUIREMENTS).asText();
-        var jobs = PythonJobs.of(task, to);
+        var jobs = jobs(task, to);
         var remedy = "Fix the error above and retry. The workload was not changed.";
         to.verb().note("Resolving the Python requirements in %s.".formatted(file));
         ProjectVersions.ignoredLock(source.root().resolve(source.entry())).ifPresent(to.verb()::warn);
         var text = to.jobs()
                 .run(new JobRunner.Job(
-                        jobs.resolve(python, source, earlierLock),
+                        jobs.resolve(jobId("resolve"), python, source.entry(), source.directory(), earlierLock),
                         PythonJobs.LOCK,
                         false,
                         "Cannot resolve the Python requirements in '%s'.".formatted(file),
@@ -106,7 +95,7 @@ final class PythonLocks implements Preparation {
         var lock = bundle(Map.of(PythonJobs.LOCK, text.getBytes(StandardCharsets.UTF_8)), to);
         var version = to.jobs()
                 .run(new JobRunner.Job(
-                        jobs.install(python.put(LOCK, lock)),
+                        jobs.install(jobId("install"), python.put(LOCK, lock)),
                         PythonJobs.INSTALLED,
                         false,
                         "Cannot install the Python requirements in '%s'.".formatted(file),
@@ -116,6 +105,26 @@ final class PythonLocks implements Preparation {
             warnOfOtherPython(source, version.strip(), to);
         }
         return lock;
+    }
+
+    private static PythonJobs jobs(ObjectNode task, Destination to) {
+        var given = to.definition();
+        var probe = given.json().deepCopy();
+        Preparations.stub(probe);
+        var translated = given.notation().translate(to.master(), given, probe);
+        if (translated.isEmpty()) {
+            return new PythonJobs(given.json(), task, to.role());
+        }
+        var converted = translated.get();
+        var requirements = task.at("/python/requirements");
+        var user = Definition.tasks(converted).stream()
+                .filter(one -> one.at("/python/requirements").equals(requirements))
+                .findFirst();
+        return new PythonJobs(converted, user.orElse(converted), to.role());
+    }
+
+    private static String jobId(String step) {
+        return "python-%s-%.8s".formatted(step, UUID.randomUUID());
     }
 
     private static void warnOfOtherPython(PythonSource source, String installed, Destination to) throws IOException {

@@ -1,58 +1,72 @@
-package io.moorage.cli.workload.prepare;
+package io.moorage.workload.prepare;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
-import io.moorage.cli.workload.definition.Definition;
+import io.moorage.api.Internal;
+import io.moorage.api.bundle.BundleManifest;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.spec.BuildField;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /** The valid field {@code build} of a task, and the job that carries it out. */
-record BuildRequest(Values build) {
+@Internal
+public record BuildRequest(Values build) {
     private static final String FIELD = BuildField.FIELD.name();
     private static final FieldTable TABLE = new FieldTable("job", List.of(BuildField.FIELD));
-    private static final int NAME_LENGTH_MAX = 32;
+    private static final String IMAGE = "image";
 
-    static BuildRequest read(ObjectNode task, Definition definition) {
+    /** Returns whether the task's image is to be built. */
+    public static boolean appliesTo(JsonNode task) {
+        return task.hasNonNull(FIELD) && !task.path(BuildField.ONLY.name()).asBoolean();
+    }
+
+    /** Replaces the task's {@code build} with an image. */
+    public static void setImage(ObjectNode task, String name) {
+        task.remove(FIELD);
+        if (task.path(IMAGE) instanceof ObjectNode options) {
+            options.put("name", name);
+        } else {
+            task.put(IMAGE, name);
+        }
+    }
+
+    /** Reads a task's {@code build}. If it is invalid, the function turns the errors into the exception that is thrown. */
+    public static BuildRequest read(JsonNode task, Function<List<String>, RuntimeException> invalid) {
         var problems = new Problems(Dialect.NATIVE);
         var build = TABLE.read(TABLE.begin(FIELD).set(FIELD, task.get(FIELD)), problems)
                 .object(FIELD);
         if (problems.all().isEmpty()) {
             build.ifPresent(BuildField::validate);
         }
-        var image = task.path("image");
+        var image = task.path(IMAGE);
         if (image.hasNonNull("name") || image.hasNonNull("local") || (image.isValueNode() && !image.isNull())) {
             problems.value("/image", "Cannot name an image beside 'build'. Remove one of them.");
         }
         if (!problems.all().isEmpty()) {
-            throw FailedException.refused(
-                    "Invalid 'build' in '%s', line %d."
-                            .formatted(definition.file(), definition.source().line(task, FIELD)),
-                    problems.all().stream()
-                            .map(problem -> problem.path().substring(1).replace('/', '.') + ": " + problem.message())
-                            .collect(Collectors.joining("\n")),
-                    "Fix the file and retry.");
+            throw invalid.apply(problems.all().stream()
+                    .map(problem -> problem.path().substring(1).replace('/', '.') + ": " + problem.message())
+                    .toList());
         }
         return new BuildRequest(build.orElseThrow());
     }
 
-    String context() {
+    public String context() {
         return build.text("context");
     }
 
-    String dockerfile() {
+    public String dockerfile() {
         return build.text("dockerfile");
     }
 
     /** Returns the job's {@code build}, in a fixed order. Equal results lead to the same image. */
-    ObjectNode fields(String bundleId, String dockerfile) {
-        var fields = Json.object().put("context", bundleId).put("dockerfile", dockerfile);
+    public ObjectNode fields(String bundleId, String dockerfile) {
+        var fields = JsonText.object().put("context", bundleId).put("dockerfile", dockerfile);
         for (var name : List.of("target", "login")) {
             build.optionalText(name).ifPresent(value -> fields.put(name, value));
         }
@@ -62,10 +76,12 @@ record BuildRequest(Values build) {
         return fields;
     }
 
-    /** Each command has its own job, because it deletes the job when it ends. */
-    ObjectNode job(ObjectNode fields, String workload, String role) {
-        var name = workload.substring(0, Math.min(workload.length(), NAME_LENGTH_MAX));
-        var id = "build-%s-%.8s".formatted(name, UUID.randomUUID()).replaceAll("[^A-Za-z0-9]+", "-");
+    /** Returns the key under which the master records the image of these {@link #fields}. */
+    public static String key(ObjectNode fields) {
+        return BundleManifest.digest(fields.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    public ObjectNode job(String id, ObjectNode fields, String workload, String role) {
         var job = TABLE.begin(id)
                 .put("role", role)
                 .put(BuildField.ONLY.name(), true)

@@ -1,16 +1,14 @@
-package io.moorage.cli.workload.prepare;
+package io.moorage.workload.prepare;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FetchUri;
+import io.moorage.api.Internal;
 import io.moorage.api.PythonEnvironment;
-import io.moorage.cli.client.Json;
-import io.moorage.cli.workload.definition.Definition;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.spec.PythonSpec;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,9 +20,10 @@ import java.util.stream.Stream;
  *
  * @param definition in the format {@code moorage: 1}
  */
-record PythonJobs(ObjectNode definition, ObjectNode task, String role) {
-    static final String LOCK = "pylock.toml";
-    static final String INSTALLED = "installed";
+@Internal
+public record PythonJobs(ObjectNode definition, ObjectNode task, String role) {
+    public static final String LOCK = "pylock.toml";
+    public static final String INSTALLED = "installed";
 
     private static final String RESOLVE_MEM = "512MiB";
     private static final String PARTS_MEM = "1GiB";
@@ -34,55 +33,39 @@ record PythonJobs(ObjectNode definition, ObjectNode task, String role) {
     /** Other expressions may need the ports or variables of the workload itself. */
     private static final Pattern OTHER_EXPRESSION = Pattern.compile("\\{\\{(?!\\s*secret\\s)");
 
-    static PythonJobs of(ObjectNode task, Destination to) {
-        var given = to.definition();
-        var probe = given.json().deepCopy();
-        Preparations.stub(probe);
-        var translated = given.notation().translate(to.master(), given, probe);
-        if (translated.isEmpty()) {
-            return new PythonJobs(given.json(), task, to.role());
-        }
-        var converted = translated.get();
-        var requirements = task.at("/python/requirements");
-        var user = Definition.tasks(converted).stream()
-                .filter(one -> one.at("/python/requirements").equals(requirements))
-                .findFirst();
-        return new PythonJobs(converted, user.orElse(converted), to.role());
-    }
-
-    /** The job writes {@link #LOCK}. It keeps the versions of an earlier lock if only the code of local packages has changed. */
-    ObjectNode resolve(ObjectNode python, PythonSource source, Optional<String> earlierLock) {
-        var version = python.path("version").asText("");
-        var words = Stream.concat(Stream.of(source.entry()), extras(python).stream())
+    /**
+     * The job writes {@link #LOCK}. It keeps the versions of an earlier lock if only the code of local packages has changed.
+     *
+     * @param entry the requirements' path in the source bundle
+     * @param directory the path in that bundle to which the paths in the requirements are relative
+     */
+    public ObjectNode resolve(
+            String id, ObjectNode python, String entry, String directory, Optional<String> earlierLock) {
+        var inputs = PythonInputs.of(python);
+        var words = Stream.concat(Stream.of(entry), inputs.extras().stream())
                 .map(PythonJobs::quoted)
                 .collect(Collectors.joining(" "));
         var job = job(
-                "resolve",
+                id,
                 "MOORAGE_PYTHON_VERSION=%s MOORAGE_PYTHON_DIRECTORY=%s exec \"$MOORAGE_PYTHON_TOOL\" resolve %s"
-                        .formatted(quoted(version), quoted(source.directory()), words));
+                        .formatted(quoted(inputs.version()), quoted(directory), words));
         job.set(PythonSpec.NAME, python.deepCopy().retain("version"));
-        fetch(job, python.get("source").asText(), "source");
-        earlierLock.ifPresent(id -> fetch(job, id, "lock"));
+        fetch(job, inputs.source(), "source");
+        earlierLock.ifPresent(lock -> fetch(job, lock, "lock"));
         return job.put("mem", RESOLVE_MEM);
     }
 
     /** The job installs the environment as a task would, and writes {@link #INSTALLED}. */
-    ObjectNode install(ObjectNode python) {
-        var job = job("install", "python --version >" + INSTALLED);
+    public ObjectNode install(String id, ObjectNode python) {
+        var job = job(id, "python --version >" + INSTALLED);
         job.set(PythonSpec.NAME, python);
         job.withObjectProperty("env").put(PythonEnvironment.TRIAL_VARIABLE, "true");
-        boolean hasParts = task.equals(definition) && (Definition.tasks(task).size() > 1 || task.has("template"));
+        boolean hasParts = task.equals(definition) && (PreparedTasks.of(task).size() > 1 || task.has("template"));
         field("mem").ifPresent(mem -> job.set("mem", mem));
         return hasParts && !job.has("mem") ? job.put("mem", PARTS_MEM) : job;
     }
 
-    static List<String> extras(JsonNode python) {
-        var extras = python.path("extras");
-        return extras.isTextual() ? List.of(extras.asText()) : Json.texts(extras);
-    }
-
-    private ObjectNode job(String step, String command) {
-        var id = "python-%s-%s".formatted(step, UUID.randomUUID().toString().substring(0, 8));
+    private ObjectNode job(String id, String command) {
         var job = BundledFields.job().begin(id).put("forgetAfter", "1h");
         copyEntries("volumes", job, volume -> volume.path("host").asText().startsWith("/"));
         field("network").filter(JsonNode::isArray).ifPresent(names -> job.set("network", names));
