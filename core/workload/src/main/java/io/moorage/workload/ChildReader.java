@@ -52,9 +52,15 @@ record ChildReader(
             return ChildReport.absent(id);
         }
         // A definition that a kind stores without listing it has no report.
-        var report = get(turn, id, Map.of()).orElseGet(() -> JsonText.object().put("state", "READY"));
+        var report = get(turn, id, Map.of("include", List.of("rollout")))
+                .orElseGet(() -> JsonText.object().put("state", "READY"));
         var instances = owned.map(scheduler -> instances(turn, id)).orElseGet(() -> tasks(report));
         report.remove(List.of("definition", "hints", "endpoints"));
+        // The other fields change with time alone.
+        if (report.get("rollout") instanceof ObjectNode rollout) {
+            rollout.retain("stage", "result", "failure", "exits");
+        }
+        framework.get().ifPresent(own -> report.put("frameworkId", own.value()));
         for (var field : List.of("tasks", "waiting")) {
             var kept = report.path(field).valueStream().limit(INSTANCES_MAX).toList();
             kept.forEach(entry -> framework

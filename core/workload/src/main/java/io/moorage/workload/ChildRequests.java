@@ -1,6 +1,7 @@
 package io.moorage.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
@@ -116,15 +117,20 @@ final class ChildRequests {
                 || !message.body().path("source").asText().equals(source)) {
             return Optional.of(Answer.message(400, "The definition must name the child and its owner."));
         }
-        boolean takeOver = message.parameters().containsKey("takeOver");
+        var former = message.parameters().get(ChildMessage.TAKE_OVER_FROM);
+        boolean takeOver = message.parameters().containsKey("takeOver")
+                || (former != null
+                        && stored.filter(other -> other.isEmpty() || former.contains(other))
+                                .isPresent());
         if (takeOver && !trusted) {
             return Optional.of(Answer.message(
                     403,
                     "The operator may not take over workloads. Start the masters with --trust and its plugin's ID."));
         }
         // Anybody can write an owner's name into the field 'source'.
+        boolean anyRole = trusted && message.parameters().containsKey(ChildMessage.DEFAULT_ROLE);
         if (definition
-                .filter(found -> !Owner.allowsRole(role(message.body()), role(found)))
+                .filter(found -> !anyRole && !Owner.allowsRole(role(withRole(message)), role(found)))
                 .isPresent()) {
             return Optional.of(Answer.message(409, ChildMessage.OTHER_ROLE));
         }
@@ -136,6 +142,15 @@ final class ChildRequests {
                                         other.isEmpty()
                                                 ? "already exists, and has no owner"
                                                 : "belongs to " + Owner.describeSource(other))));
+    }
+
+    private static JsonNode withRole(ChildMessage message) {
+        var role = message.parameters()
+                .getOrDefault(ChildMessage.DEFAULT_ROLE, List.of(Role.DEFAULT.value()))
+                .getFirst();
+        return message.body() instanceof ObjectNode body && !body.has("role") && !role.equals(Role.DEFAULT.value())
+                ? body.deepCopy().put("role", role)
+                : message.body();
     }
 
     private static Role role(JsonNode definition) {
@@ -151,12 +166,17 @@ final class ChildRequests {
         };
         var query = new TreeMap<>(message.parameters());
         query.remove("purge"); // A child's volumes always stay.
+        if (query.containsKey(ChildMessage.TAKE_OVER_FROM)) {
+            query.put("takeOver", List.of("true"));
+        }
         var id = message.children().getFirst();
+        var body = message.body();
         if (method.equals("PUT") && reader.definition(turn, id).isEmpty()) {
+            body = withRole(message);
             query.put("revision", List.of("none")); // The kind may know the ID in another spelling.
         }
         var path = reader.path(method.equals("PUT") ? "" : id);
-        return new Request(method, path, query, Map.of(), Blob.utf8(JsonText.print(message.body())), caller);
+        return new Request(method, path, query, Map.of(), Blob.utf8(JsonText.print(body)), caller);
     }
 
     /** Reports the turn's changes. Call it after the scheduler has settled. */

@@ -18,6 +18,12 @@ public record ChildMessage(
     /** The parameter that lists the names of a child's owners, the nearest last. */
     public static final String OWNERS = "owners";
 
+    /** The parameter with the role of a new child that names none. Without it, every child is in its owner's role. */
+    public static final String DEFAULT_ROLE = "defaultRole";
+
+    /** The parameter that lists the values of {@code source} from which a child may be taken, beside none. */
+    public static final String TAKE_OVER_FROM = "takeOverFrom";
+
     /** The refusal of a child that exists in another role, whose owner must not be shown. */
     public static final String OTHER_ROLE = "Its ID is in use in another role. Choose another ID.";
 

@@ -89,6 +89,9 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         if (dryRun) {
             before.ifPresent(old -> result.put("converted", old.converted()).set("before", old.definition()));
             result.set("after", after);
+        } else if (Origin.of(after).source().flatMap(Owner::ofSource).isPresent()) {
+            // The owner compares this with later reports, to see whether something else has changed the workload.
+            describe(id).ifPresent(stored -> result.put("revision", Revision.of(stored.definition())));
         }
         return Answer.json(
                 before.isEmpty() && !dryRun ? 201 : 200, KindRoutes.withOutcome(kind, turn, call, id, result));

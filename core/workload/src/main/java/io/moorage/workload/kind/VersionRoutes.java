@@ -40,6 +40,7 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
             version.author().ifPresent(author -> entry.put("author", author));
             version.outcome().ifPresent(outcome -> entry.put("outcome", outcome));
             version.failure().ifPresent(failure -> entry.put("failure", failure));
+            version.commit().ifPresent(commit -> entry.put("commit", commit));
             changes(all.get(Math.min(i + 1, all.size() - 1)), version).forEach(entry.putArray("changed")::add);
             if (change.call().flag("definitions", true)) {
                 entry.set("definition", shortened(version.definition()));
@@ -102,7 +103,8 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
                                 .map(format -> FormatRoutes.complete(format, version.definition()))
                                 .orElse(version.definition()),
                         version.outcome(),
-                        version.failure()))
+                        version.failure(),
+                        version.commit()))
                 .toList();
     }
 

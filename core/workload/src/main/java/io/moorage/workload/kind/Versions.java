@@ -23,6 +23,7 @@ public interface Versions {
      * @param author the principal who made it, if one is known
      * @param definition in the syntax in which it was written
      * @param outcome {@code healthy} or {@code failed}, if the kind knows
+     * @param commit that of the source code, if the kind knows
      */
     record Version(
             String name,
@@ -30,7 +31,18 @@ public interface Versions {
             Optional<String> author,
             ObjectNode definition,
             Optional<String> outcome,
-            Optional<String> failure) {}
+            Optional<String> failure,
+            Optional<String> commit) {
+        public Version(
+                String name,
+                Optional<Instant> at,
+                Optional<String> author,
+                ObjectNode definition,
+                Optional<String> outcome,
+                Optional<String> failure) {
+            this(name, at, author, definition, outcome, failure, Optional.empty());
+        }
+    }
 
     /** Returns the versions that the caller may see, the current one first. */
     List<Version> list(Turn turn, String id);

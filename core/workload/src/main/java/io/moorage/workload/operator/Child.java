@@ -1,8 +1,10 @@
 package io.moorage.workload.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import io.moorage.workload.child.ChildInstance;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Workload;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +18,8 @@ import java.util.Optional;
  * @param modified whether something else has changed its definition since, such as {@code moor scale} or a rollback
  * @param instances ordered by index and task ID
  * @param status the status of a child that belongs to an operator's kind
+ * @param token that of its last {@link Context#apply}; empty for a child of {@link Context#child}
+ * @param report the report of its own kind, without the definition
  */
 @Stable(since = "0.6")
 public record Child(
@@ -28,7 +32,20 @@ public record Child(
         Workload.State state,
         String message,
         List<ChildInstance> instances,
-        Optional<JsonNode> status) {
+        Optional<JsonNode> status,
+        @Experimental(since = "0.6") String token,
+        @Experimental(since = "0.6") Stage stage,
+        @Experimental(since = "0.6") JsonNode report) {
+
+    /** How far the last declaration has been carried out. */
+    @Experimental(since = "0.6")
+    public enum Stage {
+        /** The other components may still describe an earlier state. */
+        SUBMITTING,
+        SUBMITTED,
+        REMOVING
+    }
+
     public Child {
         instances = List.copyOf(instances);
         status = status.filter(json -> !json.isNull());
@@ -46,13 +63,38 @@ public record Child(
                 .findFirst();
     }
 
-    static Child absent(String kind, String id, JsonNode definition) {
+    static Child absent(String kind, String id, JsonNode definition, String token, Stage stage) {
         return new Child(
-                kind, id, definition, false, false, false, Workload.State.WAITING, "", List.of(), Optional.empty());
+                kind,
+                id,
+                definition,
+                false,
+                false,
+                false,
+                Workload.State.WAITING,
+                "",
+                List.of(),
+                Optional.empty(),
+                token,
+                stage,
+                JsonText.object());
     }
 
     Child outdated() {
-        return new Child(kind, id, definition, exists, false, modified, state, message, instances, status);
+        return new Child(
+                kind,
+                id,
+                definition,
+                exists,
+                false,
+                modified,
+                state,
+                message,
+                instances,
+                status,
+                token,
+                Stage.SUBMITTING,
+                report);
     }
 
     /** Returns {@code KIND:ID}, as commands accept it. */

@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.Request;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.Turn;
 import io.moorage.workload.child.ChildMessage;
@@ -44,7 +45,11 @@ final class ChildCalls {
     private long number;
 
     /** A response. Without one, the status is 503. */
-    record Reply(int status, JsonNode body) {
+    record Reply(int status, JsonNode body, Blob bytes) {
+        Reply(int status, JsonNode body) {
+            this(status, body, Blob.EMPTY);
+        }
+
         boolean ok() {
             return status < 300;
         }
@@ -119,13 +124,18 @@ final class ChildCalls {
         var definition =
                 JsonText.object().put(FieldTable.MARKER, FieldTable.VERSION).put("kind", child.kind());
         child.definition().forEachEntry(definition::set);
-        definition.remove("role");
-        if (!record.role().equals(Role.DEFAULT)) {
-            definition.put("role", record.role().value());
+        var parameters = new TreeMap<>(child.parameters());
+        if (child.once().isPresent()) {
+            parameters.put(ChildMessage.DEFAULT_ROLE, List.of(record.role().value()));
+        } else {
+            definition.remove("role");
+            if (!record.role().equals(Role.DEFAULT)) {
+                definition.put("role", record.role().value());
+            }
         }
         definition.put("id", child.id()).put("source", owner(child.owner()).source());
-        var parameters =
-                new TreeMap<>(Map.of("force", List.of("true"), ChildMessage.OWNERS, owners(child.owner(), record)));
+        parameters.put("force", List.of("true"));
+        parameters.put(ChildMessage.OWNERS, owners(child.owner(), record));
         parameters.put("dryRun", List.of(Boolean.toString(dryRun)));
         if (child.takeOver()) {
             parameters.put("takeOver", List.of("true"));
@@ -148,12 +158,19 @@ final class ChildCalls {
         commands.waiting.put(id, call);
     }
 
+    void callApi(Request request, Consumer<Reply> callback) {
+        var id = Long.toString(++number);
+        var call = new IoCall.CallApi(id, request);
+        callbacks.put(id, callback);
+        commands.waiting.put(id, call);
+    }
+
     void on(IoEvent event) {
         if (event instanceof IoEvent.HttpResponded(var id, var response)) {
             var body = JsonText.parseBytes(response.body().toBytes()) instanceof Parsed.Document(var json)
                     ? json
                     : JsonText.object();
-            finish(id, new Reply(response.status(), body));
+            finish(id, new Reply(response.status(), body, response.body()));
         } else if (event instanceof IoEvent.HttpFailed failed) {
             finish(failed.id(), new Reply(503, JsonText.object().put("message", failed.message())));
         }

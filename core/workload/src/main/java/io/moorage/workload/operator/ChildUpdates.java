@@ -148,7 +148,9 @@ final class ChildUpdates {
         return OutputRules.refusal(wanted, calls.owners(owner, record), record.role())
                 .or(() -> wanted.stream()
                         .flatMap(child -> children.find(child.name()).stream()
-                                .filter(other -> !other.owner().equals(owner) && !child.takeOver()))
+                                .filter(other -> !other.owner().equals(owner)
+                                        && !child.takeOver()
+                                        && !(other.shared() && child.once().isPresent())))
                         .findFirst()
                         .map(other -> OutputRules.refusal(other.name(), describeOwner(other, record.role()))));
     }
@@ -168,6 +170,9 @@ final class ChildUpdates {
 
     private boolean needsSubmission(DeclaredChild wanted) {
         var stored = children.find(wanted.name()).filter(child -> child.owner().equals(owner) && child.declared());
+        if (wanted.once().isPresent()) {
+            return !stored.map(ChildRecord::token).equals(wanted.once().map(OperatorOutput.Once::token));
+        }
         if (stored.isEmpty() || !ChildRecord.same(stored.get().definition(), wanted.definition())) {
             return true;
         }
@@ -178,8 +183,16 @@ final class ChildUpdates {
     }
 
     private ChildRecord toRecord(DeclaredChild child) {
-        return new ChildRecord(
-                owner, child.kind(), child.id(), 0, child.definition(), child.takeOver(), Phase.SUBMITTING, "");
+        return children.claiming(new ChildRecord(
+                owner,
+                child.kind(),
+                child.id(),
+                0,
+                child.definition(),
+                child.takeOver(),
+                Phase.SUBMITTING,
+                "",
+                child.once()));
     }
 
     private void check(OwnerRecord record, ChildRecord child) {
@@ -257,7 +270,11 @@ final class ChildUpdates {
         if (done) {
             failure = Optional.empty();
             stored.filter(child -> child.at(sent.order()).equals(sent))
-                    .ifPresent(child -> children.put(child.in(next, "")));
+                    .ifPresent(child -> children.put(child.in(
+                            next,
+                            child.once().isPresent()
+                                    ? reply.body().path("revision").asText()
+                                    : "")));
         } else if (reply.temporary()) {
             delay = Optional.of(RETRY);
         } else {

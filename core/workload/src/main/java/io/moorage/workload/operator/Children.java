@@ -3,6 +3,7 @@ package io.moorage.workload.operator;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.workload.child.ChildInstance;
+import io.moorage.workload.child.ChildMessage;
 import io.moorage.workload.child.ChildReport;
 import io.moorage.workload.child.Owner;
 import io.moorage.workload.kind.Workload;
@@ -54,6 +55,12 @@ final class Children {
                 .toList();
     }
 
+    /** Returns whether a workload has children, and all are from {@link Context#apply}. */
+    boolean allApplied(String owner) {
+        var all = of(owner);
+        return !all.isEmpty() && all.stream().allMatch(child -> child.once().isPresent());
+    }
+
     Optional<ChildRecord> find(String name) {
         return table.get(name);
     }
@@ -97,8 +104,10 @@ final class Children {
         return watch(child)
                 .report(child.id())
                 .filter(report -> report.owner().equals(Optional.of(child.owner()))
-                        && Owner.allowsRole(
-                                role, new Role(report.report().path("role").asText(role.value()))));
+                        && (child.once().isPresent()
+                                || Owner.allowsRole(
+                                        role,
+                                        new Role(report.report().path("role").asText(role.value())))));
     }
 
     Role ownersRole(ChildRecord child) {
@@ -121,7 +130,7 @@ final class Children {
     Child view(ChildRecord child, Set<TaskId> allowed) {
         var found = report(child);
         if (found.isEmpty()) {
-            return Child.absent(child.kind(), child.id(), child.definition());
+            return Child.absent(child.kind(), child.id(), child.definition(), child.token(), stage(child));
         }
         var report = found.get();
         boolean exists = !report.revision().isEmpty();
@@ -143,7 +152,28 @@ final class Children {
                                         (ChildInstance one) -> one.index().orElse(0))
                                 .thenComparing(one -> one.task().value()))
                         .toList(),
-                report.report().optional("status"));
+                report.report().optional("status"),
+                child.token(),
+                stage(child),
+                report.report());
+    }
+
+    private Child.Stage stage(ChildRecord child) {
+        if (!child.declared()) {
+            return Child.Stage.REMOVING;
+        }
+        return child.phase() == ChildRecord.Phase.SUBMITTED && isFresh(child)
+                ? Child.Stage.SUBMITTED
+                : Child.Stage.SUBMITTING;
+    }
+
+    /** Returns the child with the right to take it from another workload of this kind that shares it. */
+    ChildRecord claiming(ChildRecord child) {
+        return find(child.name())
+                .filter(other -> child.once().isPresent() && !other.owner().equals(child.owner()) && other.shared())
+                .map(other -> child.withParameter(
+                        ChildMessage.TAKE_OVER_FROM, calls.owner(other.owner()).source()))
+                .orElse(child);
     }
 
     /** Sends the calls of the watches, and returns when to call it again. */

@@ -32,6 +32,7 @@ public final class Context {
     private final OperatorInput input;
     private final RecordMapper mapper;
     private final Map<String, Child> known = new HashMap<>();
+    private final Map<OperatorOutput.Request, Outcome> outcomes = new HashMap<>();
     private final List<DeclaredChild> children = new ArrayList<>();
     private final Set<String> reverted = new HashSet<>();
     private final Set<String> takenOver = new HashSet<>();
@@ -42,11 +43,16 @@ public final class Context {
     private Optional<Workload.State> state = Optional.empty();
     private String message = "";
     private Optional<Instant> askAgainAt = Optional.empty();
+    private final Map<String, JsonNode> records;
+    private Optional<OperatorOutput.Verdict> verdict = Optional.empty();
+    private boolean remove;
 
     Context(OperatorInput input, RecordMapper mapper) {
         this.input = input;
         this.mapper = mapper;
+        records = new TreeMap<>(input.records());
         input.children().forEach(child -> known.put(child.name(), child));
+        input.results().forEach(result -> outcomes.put(result.request(), result.outcome()));
     }
 
     /** Returns the workload's ID, such as {@code shop/cache}. */
@@ -80,13 +86,111 @@ public final class Context {
      * @param definition the fields in the format {@code moorage: 1}, as a map, a record or a JSON tree. The keys of maps are sorted.
      */
     public Child child(String kind, String id, Object definition) {
-        var declared = new DeclaredChild(kind, ChildMessage.relative(id), mapper.write(definition), false, false);
+        var declared = new DeclaredChild(
+                kind, ChildMessage.relative(id), mapper.write(definition), false, false, Optional.empty());
         children.add(declared);
         var child = known.get(declared.name());
         if (child == null) {
-            return Child.absent(kind, declared.id(), declared.definition());
+            return Child.absent(kind, declared.id(), declared.definition(), "", Child.Stage.SUBMITTING);
         }
         return ChildRecord.same(child.definition(), declared.definition()) ? child : child.outdated();
+    }
+
+    /**
+     * Like {@link #child}, but submits the definition once for each token, as {@code moor run} would. A child that a person changes or
+     * removes then stays so. It may be in any role of the submitter.
+     *
+     * @param parameters the query of the submission. With {@code takeOver}, it may be any existing workload, and with {@code takeOverFrom}
+     *     one with such a {@code source}; both need a bundled or trusted plugin. With {@code shared}, this kind's other workloads may take it.
+     */
+    @Experimental(since = "0.6")
+    public Child apply(
+            String kind, String id, JsonNode definition, String token, Map<String, List<String>> parameters) {
+        var declared = new DeclaredChild(
+                kind,
+                ChildMessage.relative(id),
+                definition,
+                false,
+                parameters.containsKey("takeOver"),
+                Optional.of(new OperatorOutput.Once(token, parameters)));
+        children.add(declared);
+        return find(declared.name())
+                .map(child ->
+                        child.token().equals(token) && child.stage() != Child.Stage.REMOVING ? child : child.outdated())
+                .orElseGet(() -> Child.absent(kind, declared.id(), definition, token, Child.Stage.SUBMITTING));
+    }
+
+    /** Declares a child of an earlier {@link #apply} again, and so leaves it as it is. */
+    @Experimental(since = "0.6")
+    public void keep(Child child) {
+        apply(child.kind(), child.id(), child.definition(), child.token(), Map.of());
+    }
+
+    /** Returns one of the {@link #children} by its {@link Child#name}. */
+    @Experimental(since = "0.6")
+    public Optional<Child> find(String name) {
+        return Optional.ofNullable(known.get(name));
+    }
+
+    /**
+     * Requests the dry run of an {@link #apply}. The outcome stays while each call repeats this, and its output is the kind's response.
+     * In a {@link #trial}, a refusal rejects the submission, and the other responses are returned to its sender.
+     */
+    @Experimental(since = "0.6")
+    public Optional<Outcome> check(String kind, String id, JsonNode definition, Map<String, List<String>> parameters) {
+        return repeated(OperatorOutput.Request.withQuery(
+                kind + ":" + ChildMessage.relative(id), OperatorOutput.Request.CHECK, parameters, definition, 0));
+    }
+
+    /**
+     * Sends a request to the native API with the submitter's rights, which needs a bundled or trusted plugin. The outcome stays while
+     * each call repeats this. Its exit code is 0 or the status of an error, and its output is the body. A failover repeats the request.
+     */
+    @Experimental(since = "0.6")
+    public Optional<Outcome> call(String method, String path, Map<String, String> query, JsonNode body) {
+        return call(method, path, query, body, Duration.ZERO);
+    }
+
+    /** Like {@link #call(String, String, Map, JsonNode)}, and repeats the request after this time, unless it is zero. */
+    @Experimental(since = "0.6")
+    public Optional<Outcome> call(
+            String method, String path, Map<String, String> query, JsonNode body, Duration every) {
+        var values = new TreeMap<String, List<String>>();
+        query.forEach((name, value) -> values.put(name, List.of(value)));
+        return repeated(OperatorOutput.Request.withQuery(path, method, values, body, every.toSeconds()));
+    }
+
+    /** Returns the request that stored the definition, or that a trial checks. */
+    @Experimental(since = "0.6")
+    public OperatorInput.Submission submission() {
+        return input.submission();
+    }
+
+    /** Returns whether this call only checks a submission. It may then throw {@link io.moorage.workload.kind.RejectedException}. */
+    @Experimental(since = "0.6")
+    public boolean trial() {
+        return input.trial();
+    }
+
+    /** Ends a trial. A submission that is needed is stored even if its definition is unchanged. The fields are added to its response. */
+    @Experimental(since = "0.6")
+    public void verdict(boolean needed, JsonNode response) {
+        verdict = Optional.of(new OperatorOutput.Verdict(needed, response));
+    }
+
+    /**
+     * Returns the workload's records, which the call may put and remove. They are stored with the status, but are not shown to users,
+     * and each can have 900 KiB. Do not modify a value.
+     */
+    @Experimental(since = "0.6")
+    public Map<String, JsonNode> records() {
+        return records;
+    }
+
+    /** Removes the workload, as {@code moor rm} does. */
+    @Experimental(since = "0.6")
+    public void removeWorkload() {
+        remove = true;
     }
 
     /** Undoes the changes that made a declared child {@link Child#modified}. Otherwise they stay until its declaration changes. */
@@ -138,10 +242,8 @@ public final class Context {
 
     /** Like {@link #run}, but repeats the command while each call declares it, at most once a second. Returns the latest outcome. */
     public Optional<Outcome> probe(ChildInstance instance, Duration every, String... command) {
-        var request = new OperatorOutput.Request(
-                instance.task().value(), "", mapper.write(command), Math.max(1, every.toSeconds()));
-        requests.add(request);
-        return outcome(request);
+        return repeated(new OperatorOutput.Request(
+                instance.task().value(), "", mapper.write(command), Math.max(1, every.toSeconds())));
     }
 
     /** Like {@link #run}, for an action on a child, such as {@code restart}. */
@@ -184,11 +286,13 @@ public final class Context {
         return outcome;
     }
 
+    private Optional<Outcome> repeated(OperatorOutput.Request request) {
+        requests.add(request);
+        return outcome(request);
+    }
+
     private Optional<Outcome> outcome(OperatorOutput.Request request) {
-        return input.results().stream()
-                .filter(result -> result.request().equals(request))
-                .map(OperatorInput.Result::outcome)
-                .findFirst();
+        return Optional.ofNullable(outcomes.get(request));
     }
 
     OperatorOutput toOutput(JsonNode status, List<ChildInstance> allowedStops) {
@@ -200,7 +304,8 @@ public final class Context {
                                 child.id(),
                                 child.definition(),
                                 reverted.contains(child.name()),
-                                takenOver.contains(child.name())))
+                                child.takeOver() || takenOver.contains(child.name()),
+                                child.once()))
                         .toList(),
                 addresses,
                 List.copyOf(requests),
@@ -209,6 +314,9 @@ public final class Context {
                 state,
                 message,
                 notes,
-                askAgainAt);
+                askAgainAt,
+                Optional.of(records),
+                verdict,
+                Optional.of(remove));
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.workload.operator;
 
+import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
@@ -54,6 +55,12 @@ public abstract class Operator<D extends Record, S extends Record> implements Sc
         return List.of();
     }
 
+    /** Returns the kind's own rules for roles, versions, reports and pages. */
+    @Experimental(since = "0.6")
+    protected OperatorHooks hooks() {
+        return OperatorHooks.NONE;
+    }
+
     /** Declares an action, whose runs {@link #reconcile} finds in {@link Context#requested}. */
     protected static Action action(String name, String description) {
         return Action.of(name, description, (change, arguments) -> Action.Result.running(""));
@@ -70,7 +77,8 @@ public abstract class Operator<D extends Record, S extends Record> implements Sc
         var fields = new RecordFields<>(definitionType, mapper);
         return new OperatorScheduler(
                 start,
-                new OperatorKind(kind, fields.fields(), actions(), fields::read, input -> call(input, fields, mapper)));
+                new OperatorKind(
+                        kind, fields.fields(), actions(), fields::read, input -> call(input, fields, mapper), hooks()));
     }
 
     private OperatorOutput call(OperatorInput input, RecordFields<D> fields, RecordMapper mapper) {

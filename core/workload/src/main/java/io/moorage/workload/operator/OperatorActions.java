@@ -1,20 +1,26 @@
 package io.moorage.workload.operator;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Blob;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.kind.WorkloadKind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The actions of an operator's kind: its own, and the standard ones. */
-record OperatorActions(OperatorState state) {
+record OperatorActions(OperatorState state, WorkloadKind kind) {
     List<Action> all() {
         var own = state.kind().actions().stream()
-                .map(action -> action.handledBy((change, arguments) -> {
-                    update(change, owner(change).withAction(action.name(), Optional.of(arguments.json())));
-                    return Action.Result.running("");
-                }));
+                .map(action -> action.handledBy((change, arguments) -> start(change, action.name(), arguments.json())));
         var standard = Stream.of(
                 Action.restart((change, arguments) -> sweep(change, "restart"))
                         .describedAs("Restart the children that have tasks, one after another.")
@@ -28,6 +34,34 @@ record OperatorActions(OperatorState state) {
                         .unavailableWhen(
                                 (turn, id) -> Optional.of("it is not paused").filter(any -> !isPaused(id))));
         return Stream.concat(own, standard).toList();
+    }
+
+    /** Starts one of the operator's own actions. */
+    Action.Result start(Change change, String action, JsonNode arguments) {
+        var owner = owner(change);
+        var definition = state.kind().hooks().submissionOf(action, arguments, state.stored(change.turn(), change.id()));
+        if (definition.isPresent()) {
+            return submit(change, definition.get());
+        }
+        update(change, owner.withAction(action, Optional.of(arguments)));
+        return Action.Result.running("");
+    }
+
+    private Action.Result submit(Change change, ObjectNode definition) {
+        var path = SchedulerDescription.WORKLOADS_PATH + "/" + state.kind().name();
+        var body = Blob.utf8(JsonText.print(definition));
+        var response = KindRoutes.answer(
+                kind,
+                change.turn(),
+                new Request("PUT", path, Map.of(), Map.of(), body, change.turn().caller()));
+        if (response.status() >= 300) {
+            throw new RejectedException(response);
+        }
+        var id = definition.path("id").asText();
+        return Action.Result.done("Submitted %s:%s.".formatted(state.kind().name(), id))
+                .withOutput(JsonText.object()
+                        .put("id", id)
+                        .put("submission", state.find(id).orElseThrow().submissions()));
     }
 
     private Optional<String> obstacle(String id) {

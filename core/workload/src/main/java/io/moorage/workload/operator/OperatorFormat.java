@@ -1,6 +1,7 @@
 package io.moorage.workload.operator;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
 import io.moorage.workload.Turn;
 import io.moorage.workload.child.ChildMessage;
 import io.moorage.workload.format.Field;
@@ -15,7 +16,6 @@ import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.spec.NotifyField;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Reads and stores the definitions of an operator's workloads. */
@@ -40,6 +40,7 @@ record OperatorFormat(OperatorState state, SubmissionChecks checks, FieldTable t
     @Override
     public Prepared prepare(Change change, Values values) {
         var definition = values.json().deepCopy().put("id", change.id());
+        placeInRole(change, definition);
         check(change, definition);
         var submitter = OwnerRecord.Submitter.of(change.turn().caller());
         var before = state.find(change.id());
@@ -52,12 +53,24 @@ record OperatorFormat(OperatorState state, SubmissionChecks checks, FieldTable t
         if (before.filter(old -> !old.owners().containsAll(above)).isPresent()) {
             checkTakeOver(change.id());
         }
-        var next = before.map(old -> old.withDefinition(definition, submitter, above))
-                .orElseGet(() -> new OwnerRecord(definition, submitter, above, false, false, Map.of(), Map.of()));
+        var next = before.map(old -> old.withDefinition(
+                        definition, submitter, above, change.turn().now()))
+                .orElseGet(() -> OwnerRecord.first(
+                        definition, submitter, above, change.turn().now()));
         if (values.isValid()) {
             checks.require(change.id(), next, change.turn().now());
         }
         return new Prepared(definition, () -> store(change.id(), next));
+    }
+
+    private void placeInRole(Change change, ObjectNode definition) {
+        var role = state.kind().hooks().role(change.id(), change.role(), definition);
+        if (!role.equals(change.role())) {
+            change.turn().caller().violation(role).ifPresent(message -> {
+                throw new RejectedException(403, message);
+            });
+            definition.put("role", role.value());
+        }
     }
 
     void scale(Change change, int count) {
@@ -69,7 +82,8 @@ record OperatorFormat(OperatorState state, SubmissionChecks checks, FieldTable t
             throw RejectedException.invalid(problems);
         }
         check(change, definition);
-        var next = before.withDefinition(definition, before.submitter(), before.owners());
+        var next = before.withDefinition(
+                definition, before.submitter(), before.owners(), change.turn().now());
         checks.require(change.id(), next, change.turn().now());
         store(change.id(), next);
     }
@@ -81,7 +95,8 @@ record OperatorFormat(OperatorState state, SubmissionChecks checks, FieldTable t
 
     @Override
     public boolean needsRestart(Turn turn, String id) {
-        return state.find(id).isPresent() && state.reconciler(id).failure().isPresent();
+        return checks.isNeeded()
+                || (state.find(id).isPresent() && state.reconciler(id).failure().isPresent());
     }
 
     /** A child learns the owners above it when it is submitted. It could close a cycle through one that is added later. */
@@ -111,7 +126,8 @@ record OperatorFormat(OperatorState state, SubmissionChecks checks, FieldTable t
             if (before.removing()) {
                 throw new RejectedException(409, cannot + "it is being removed. Wait until it is gone.");
             }
-            if (!before.role().equals(change.role())) {
+            if (!before.role().value().equals(definition.path("role").asText(Role.DEFAULT.value()))
+                    && !state.children().allApplied(change.id())) {
                 throw new RejectedException(
                         409,
                         cannot

@@ -17,6 +17,9 @@ import java.util.Optional;
  * @param results of those requests in the last output that have one
  * @param actions the arguments of each action that a user has requested, until an output ends it
  * @param refusal why the children of an earlier output were refused, while that is the case
+ * @param submission the request that stored the definition
+ * @param trial whether the call only checks a submission
+ * @param records those that earlier outputs have stored, by key
  */
 @Experimental(since = "0.6")
 public record OperatorInput(
@@ -28,11 +31,21 @@ public record OperatorInput(
         List<Child> children,
         List<Result> results,
         Map<String, JsonNode> actions,
-        Optional<String> refusal) {
+        Optional<String> refusal,
+        Submission submission,
+        boolean trial,
+        Map<String, JsonNode> records) {
     public OperatorInput {
         status = status.filter(json -> !json.isNull());
     }
 
     /** A request with its latest outcome. */
     public record Result(OperatorOutput.Request request, Outcome outcome) {}
+
+    /**
+     * An accepted request to create or change a workload.
+     *
+     * @param number counts the workload's submissions from 1
+     */
+    public record Submission(long number, Optional<String> author, Instant at) {}
 }

@@ -18,4 +18,5 @@ record OperatorKind(
         List<Field> fields,
         List<Action> actions,
         Consumer<JsonNode> validation,
-        Function<OperatorInput, OperatorOutput> function) {}
+        Function<OperatorInput, OperatorOutput> function,
+        OperatorHooks hooks) {}

@@ -19,8 +19,11 @@ import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.KindScheduler;
 import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.kind.Versions;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.launch.Alarms;
+import io.moorage.workload.page.KindPage;
+import io.moorage.workload.page.Page;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -110,12 +113,41 @@ final class OperatorScheduler extends KindScheduler {
 
     @Override
     public Optional<Workload> summary(Turn turn, String id) {
-        return state.find(id).map(owner -> new OwnerReport(state, id, owner).summary());
+        return state.find(id).map(owner -> withOwn(turn, id, new OwnerReport(state, id, owner).summary()));
     }
 
     @Override
     public Optional<Workload> find(Turn turn, String id) {
-        return state.find(id).map(owner -> new OwnerReport(state, id, owner).details(format.table()));
+        return state.find(id)
+                .map(owner -> withOwn(turn, id, new OwnerReport(state, id, owner).details(format.table())));
+    }
+
+    private Workload withOwn(Turn turn, String id, Workload report) {
+        state.kind().hooks().addToReport(state.stored(turn, id), report);
+        return report;
+    }
+
+    @Override
+    public void addDetails(Turn turn, String id, Workload report) {
+        state.kind().hooks().addDetails(state.stored(turn, id), report);
+    }
+
+    @Override
+    public Optional<KindPage> kindPage(Turn turn) {
+        return state.kind().hooks().kindPage();
+    }
+
+    @Override
+    public Optional<Page> page(Turn turn, String id) {
+        return state.kind().hooks().page(state.stored(turn, id));
+    }
+
+    @Override
+    public Optional<Versions> versions() {
+        return state.kind()
+                .hooks()
+                .versions()
+                .map(own -> new OperatorVersions(state, own, new OperatorActions(state, this)));
     }
 
     @Override
@@ -135,7 +167,7 @@ final class OperatorScheduler extends KindScheduler {
 
     @Override
     public List<Action> actions() {
-        return new OperatorActions(state).all();
+        return new OperatorActions(state, this).all();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.moorage.workload.operator;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.Start;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The workloads of one operator: what is stored about them, and which of them this turn has touched. */
@@ -20,17 +22,22 @@ final class OperatorState {
     private final StateStore store;
     private final StateTable<OwnerRecord> owners;
     private final StateTable<StatusRecord> statuses;
+    private final StateTable<StoredValue> records;
     private final ChildCalls calls;
     private final Children children;
     private final PublishedNames names;
     private final Map<String, Reconciler> reconcilers = new HashMap<>();
     private final Set<String> touched = new LinkedHashSet<>();
 
+    /** One of an operator's own records. Its key is the workload's ID, a colon and the operator's key. */
+    record StoredValue(JsonNode value) {}
+
     OperatorState(Start start, OperatorKind kind, FrameworkInfo framework) {
         this.kind = kind;
         store = new StateStore(start.state());
         owners = store.table("owners", OwnerRecord.class);
         statuses = store.table("statuses", StatusRecord.class);
+        records = store.table("records", StoredValue.class);
         calls = new ChildCalls(kind.name());
         Function<String, Role> roles = id -> find(id).orElseThrow().role();
         children = new Children(store.table("children", ChildRecord.class), calls, roles, id -> {
@@ -96,7 +103,28 @@ final class OperatorState {
                 .isEmpty();
     }
 
+    Map<String, JsonNode> records(String id) {
+        var own = new TreeMap<String, JsonNode>();
+        records.all()
+                .subMap(id + ":", id + ";")
+                .forEach((key, stored) -> own.put(key.substring(id.length() + 1), stored.value()));
+        return own;
+    }
+
+    void putRecords(String id, Map<String, JsonNode> all) {
+        records(id).keySet().stream()
+                .filter(key -> !all.containsKey(key))
+                .forEach(key -> records.remove(id + ":" + key));
+        all.forEach((key, value) -> records.put(id + ":" + key, new StoredValue(value)));
+    }
+
+    /** Returns an existing workload as the operator's hooks see it. */
+    StoredWorkload stored(Turn turn, String id) {
+        return new StoredWorkload(this, turn, id, find(id).orElseThrow());
+    }
+
     void remove(String id) {
+        putRecords(id, Map.of());
         names.set(id, find(id).orElseThrow(), List.of());
         owners.remove(id);
         statuses.remove(id);

@@ -6,6 +6,7 @@ import io.moorage.workload.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -22,7 +23,9 @@ final class OutputRules {
     private static final int DEFINITIONS_BYTES_MAX = 1536 * 1024;
 
     private static final int STATUS_BYTES_MAX = 256 * 1024;
-    private static final int REQUESTS_MAX = 1_000;
+    private static final int REQUESTS_MAX = CHILDREN_MAX + 1_000;
+    private static final int RECORD_BYTES_MAX = 900 * 1024;
+    private static final int RECORDS_MAX = 200;
     private static final int ADDRESSES_MAX = 2_000;
     private static final Pattern KIND = Pattern.compile("[a-z][a-z0-9-]{0,62}");
     private static final Pattern ID = Pattern.compile("[^/\\p{Cntrl}]+(/[^/\\p{Cntrl}]+){0,31}");
@@ -45,6 +48,22 @@ final class OutputRules {
             return Optional.of("it publishes more than %d addresses.".formatted(ADDRESSES_MAX));
         }
         return Optional.empty();
+    }
+
+    /** Returns why an output's records cannot be stored. Those that it changes must fit into one batch, beside the definition. */
+    static Optional<String> problem(Map<String, JsonNode> records, Map<String, JsonNode> stored) {
+        var changed = records.entrySet().stream()
+                .filter(record -> !record.getValue().equals(stored.get(record.getKey())))
+                .mapToInt(record -> bytes(record.getValue()))
+                .summaryStatistics();
+        boolean fits = records.size() <= RECORDS_MAX
+                && changed.getMax() <= RECORD_BYTES_MAX
+                && changed.getSum() <= 2L * RECORD_BYTES_MAX
+                && records.keySet().stream().allMatch(key -> key.length() <= ID_LENGTH_MAX);
+        return fits
+                ? Optional.empty()
+                : Optional.of("its records exceed the limits of %d bytes each, twice that in one step, and %d in all."
+                        .formatted(RECORD_BYTES_MAX, RECORDS_MAX));
     }
 
     /**
@@ -94,7 +113,8 @@ final class OutputRules {
         if (!child.definition().isObject() || size > DEFINITION_BYTES_MAX) {
             return Optional.of("Its definition must be an object of at most %d bytes.".formatted(DEFINITION_BYTES_MAX));
         }
-        return child.definition().path("role").asText(role.value()).equals(role.value())
+        return child.once().isPresent()
+                        || child.definition().path("role").asText(role.value()).equals(role.value())
                 ? Optional.empty()
                 : Optional.of("Its role must be its owner's, '%s'.".formatted(role.value()));
     }

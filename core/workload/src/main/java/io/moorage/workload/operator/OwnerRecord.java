@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.UserAcl;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,9 @@ record OwnerRecord(
         boolean paused,
         boolean removing,
         Map<String, JsonNode> actions,
-        Map<String, Sweep> sweeps) {
+        Map<String, Sweep> sweeps,
+        long submissions,
+        Optional<Instant> submittedAt) {
 
     /**
      * The progress of a standard action.
@@ -46,30 +49,58 @@ record OwnerRecord(
         }
     }
 
+    static OwnerRecord first(ObjectNode definition, Submitter by, List<String> above, Instant now) {
+        return new OwnerRecord(definition, by, above, false, false, Map.of(), Map.of(), 1, Optional.of(now));
+    }
+
+    OperatorInput.Submission submission() {
+        return new OperatorInput.Submission(submissions, submitter.principal(), submittedAt.orElse(Instant.EPOCH));
+    }
+
     Role role() {
         return new Role(definition.path("role").asText(Role.DEFAULT.value()));
     }
 
-    OwnerRecord withDefinition(ObjectNode changed, Submitter by, List<String> above) {
-        return new OwnerRecord(changed, by, above, paused, removing, actions, sweeps);
+    OwnerRecord withDefinition(ObjectNode changed, Submitter by, List<String> above, Instant now) {
+        return new OwnerRecord(
+                changed, by, above, paused, removing, actions, sweeps, submissions + 1, Optional.of(now));
     }
 
     OwnerRecord withPaused(boolean value) {
-        return new OwnerRecord(definition, submitter, owners, value, removing, actions, sweeps);
+        return new OwnerRecord(
+                definition, submitter, owners, value, removing, actions, sweeps, submissions, submittedAt);
     }
 
     OwnerRecord removedBy(Submitter by) {
-        return new OwnerRecord(definition, by, owners, false, true, Map.of(), Map.of());
+        return new OwnerRecord(definition, by, owners, false, true, Map.of(), Map.of(), submissions, submittedAt);
     }
 
     /** Returns a copy in which an action has these arguments, or has ended. */
     OwnerRecord withAction(String name, Optional<JsonNode> arguments) {
-        return new OwnerRecord(definition, submitter, owners, paused, removing, with(actions, name, arguments), sweeps);
+        return new OwnerRecord(
+                definition,
+                submitter,
+                owners,
+                paused,
+                removing,
+                with(actions, name, arguments),
+                sweeps,
+                submissions,
+                submittedAt);
     }
 
     /** Returns a copy in which a standard action has this progress, or has ended. */
     OwnerRecord withSweep(String name, Optional<Sweep> sweep) {
-        return new OwnerRecord(definition, submitter, owners, paused, removing, actions, with(sweeps, name, sweep));
+        return new OwnerRecord(
+                definition,
+                submitter,
+                owners,
+                paused,
+                removing,
+                actions,
+                with(sweeps, name, sweep),
+                submissions,
+                submittedAt);
     }
 
     private static <T> Map<String, T> with(Map<String, T> map, String key, Optional<T> value) {

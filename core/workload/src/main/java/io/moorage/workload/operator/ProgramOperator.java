@@ -57,7 +57,8 @@ public final class ProgramOperator implements SchedulerFactory {
                         .map(action -> Operator.action(action.getKey(), action.getValue()))
                         .toList(),
                 definition -> {},
-                this::call);
+                this::call,
+                OperatorHooks.NONE);
     }
 
     /** Returns the name of the declared kind. */

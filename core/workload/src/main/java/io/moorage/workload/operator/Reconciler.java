@@ -28,6 +28,9 @@ final class Reconciler {
     /** A status that changes in every call, such as one with the time, is then stored only once a second. */
     private static final int STATUS_CHANGES_AT_ONCE = 10;
 
+    /** The time between calls for each child, so that a burst of changes in a large workload is seen in one call. */
+    private static final Duration PAUSE_PER_CHILD = Duration.ofNanos(100_000);
+
     private final String id;
     private final OperatorState state;
     private final ChildUpdates updates;
@@ -42,6 +45,7 @@ final class Reconciler {
     private Optional<String> error = Optional.empty();
     private Optional<String> seenRefusal = Optional.empty();
     private Instant callAt = Instant.MIN;
+    private Instant pausedUntil = Instant.MIN;
     private int statusChanges;
 
     Reconciler(String id, OperatorState state) {
@@ -62,6 +66,7 @@ final class Reconciler {
 
     void definitionChanged() {
         updates.reset();
+        pausedUntil = Instant.MIN;
         output = Optional.empty();
         error = Optional.empty();
         inputChanged();
@@ -96,7 +101,7 @@ final class Reconciler {
 
     /** Takes the next steps, and returns when to call it again. */
     Instant advance(Instant now, BiConsumer<String, Action.Result> actionReports) {
-        var caller = record().submitter().toRequester();
+
         if (record().removing()) {
             updates.declare(List.of());
             return updates.advance(record(), now);
@@ -104,8 +109,16 @@ final class Reconciler {
         if (unknownChild().isPresent()) {
             return Instant.MAX;
         }
-        if (requests.receive(now) || !now.isBefore(callAt)) {
+        if (requests.receive(now)) {
+            callAt = Instant.MIN;
+        }
+        if (!now.isBefore(callAt) && !now.isBefore(pausedUntil)) {
             call(now, actionReports);
+            pausedUntil = now.plusMillis(
+                    PAUSE_PER_CHILD.multipliedBy(state.children().of(id).size()).toMillis());
+        }
+        if (record().removing()) {
+            return advance(now, actionReports);
         }
         var updateAt = updates.advance(record(), now);
         if (!updates.refusal().equals(seenRefusal)) {
@@ -119,33 +132,53 @@ final class Reconciler {
                     record().withSweep(step.action(), Optional.of(step.sweep()).filter(any -> running)));
             actionReports.accept(step.action(), step.result());
         }
-        return Collections.min(
-                List.of(callAt, updateAt, requests.advance(caller, now), sweepRequests.advance(caller, now)));
+        return Collections.min(List.of(
+                callAt.isAfter(pausedUntil) ? callAt : pausedUntil,
+                updateAt,
+                requests.advance(record(), now),
+                sweepRequests.advance(record(), now)));
     }
 
     /**
-     * Calls the operator with a record that is not stored, and returns the children that would be submitted.
+     * Calls the operator with a record that is not stored, and returns what it would do. That is empty until all children are known.
      *
      * @param rejection turns the cause of a failure or a refusal into the exception to throw
      */
-    List<ChildRecord> preview(OwnerRecord next, Instant now, Function<String, RejectedException> rejection) {
+    Optional<Preview> preview(OwnerRecord next, Instant now, Function<String, RejectedException> rejection) {
         if (unknownChild().isPresent()) {
-            return List.of();
+            return Optional.empty();
         }
         OperatorOutput planned;
         try {
-            planned = state.kind().function().apply(input(next, Optional.empty(), now));
+            planned = state.kind().function().apply(input(next, Optional.empty(), now, true));
+        } catch (RejectedException rejected) {
+            throw rejected;
         } catch (RuntimeException e) {
             if (!(e instanceof OperatorFailedException)) {
                 LOG.log(System.Logger.Level.ERROR, "The operator failed for '%s'.".formatted(id), e);
             }
             throw rejection.apply(describe(e));
         }
-        var cause = OutputRules.problem(planned).or(() -> updates.refusal(next, planned.children()));
+        var checks = planned.requests().stream()
+                .filter(OperatorOutput.Request::isCheck)
+                .map(check -> state.children().claiming(ChildRecord.checked(id, check)))
+                .toList();
+        var cause = problem(planned)
+                .or(() -> updates.refusal(next, planned.children()))
+                .or(() -> updates.refusal(
+                        next, checks.stream().map(ChildRecord::declaration).toList()));
         if (cause.isPresent()) {
             throw rejection.apply(cause.get());
         }
-        return updates.changed(planned.children());
+        return Optional.of(new Preview(updates.changed(planned.children()), checks, planned.verdict()));
+    }
+
+    /** The children that a submission would change at once, and those whose dry runs the operator requests. */
+    record Preview(List<ChildRecord> changed, List<ChildRecord> checks, Optional<OperatorOutput.Verdict> verdict) {}
+
+    private Optional<String> problem(OperatorOutput next) {
+        return OutputRules.problem(next)
+                .or(() -> next.records().flatMap(all -> OutputRules.problem(all, state.records(id))));
     }
 
     private static String describe(RuntimeException thrown) {
@@ -155,7 +188,7 @@ final class Reconciler {
 
     private void call(Instant now, BiConsumer<String, Action.Result> actionReports) {
         try {
-            accept(state.kind().function().apply(input(record(), updates.refusal(), now)), now, actionReports);
+            accept(state.kind().function().apply(input(record(), updates.refusal(), now, false)), now, actionReports);
         } catch (RuntimeException e) {
             var cause = Optional.of(describe(e));
             if (!cause.equals(error)) {
@@ -166,7 +199,7 @@ final class Reconciler {
         }
     }
 
-    private OperatorInput input(OwnerRecord record, Optional<String> refusal, Instant now) {
+    private OperatorInput input(OwnerRecord record, Optional<String> refusal, Instant now, boolean trial) {
         var children = state.children().of(id);
         allowed.retainAll(children.stream()
                 .flatMap(child -> state.children().instances(child).stream())
@@ -184,16 +217,23 @@ final class Reconciler {
                         .toList(),
                 requests.results(),
                 record.actions(),
-                refusal);
+                refusal,
+                record.submission(),
+                trial,
+                state.records(id));
     }
 
     private void accept(OperatorOutput next, Instant now, BiConsumer<String, Action.Result> actionReports) {
-        error = OutputRules.problem(next);
+        error = problem(next);
         if (error.isPresent()) {
             callAt = now.plus(RETRY_FAILED);
             return;
         }
         boolean changed = state.putStatus(id, new StatusRecord(next.status(), next.addresses()));
+        next.records().ifPresent(all -> state.putRecords(id, all));
+        if (next.remove().orElse(false)) {
+            state.put(id, record().removedBy(record().submitter()));
+        }
         output = Optional.of(next);
         updates.declare(next.children());
         requests.request(next.requests());

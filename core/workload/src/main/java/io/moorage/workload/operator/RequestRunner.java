@@ -1,6 +1,7 @@
 package io.moorage.workload.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.child.ChildMessage;
@@ -16,9 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Runs the commands and actions that one workload requests in its children. Nothing is stored, so a new leader repeats them. */
+/** Runs the commands, actions, dry runs and API calls that one workload requests. Nothing is stored, so a new leader repeats them. */
 final class RequestRunner {
     private static final Duration FOLLOW_EVERY = Duration.ofMillis(500);
+
+    private static final int STORE_FULL = 507;
 
     private final String owner;
     private final Children children;
@@ -65,9 +68,7 @@ final class RequestRunner {
         boolean any = false;
         for (var entry : runs.entrySet()) {
             var run = entry.getValue();
-            var outcome = run.reply.flatMap(reply -> entry.getKey().action().isEmpty()
-                    ? Optional.of(ofCommand(reply, now))
-                    : ofAction(entry.getKey(), run, reply, now));
+            var outcome = run.reply.flatMap(reply -> outcome(entry.getKey(), run, reply, now));
             if (outcome.isPresent()) {
                 long every = entry.getKey().everySeconds();
                 run.outcome = outcome;
@@ -83,7 +84,7 @@ final class RequestRunner {
     }
 
     /** Starts the requests that are due, and returns when the next one is. */
-    Instant advance(Requester caller, Instant now) {
+    Instant advance(OwnerRecord record, Instant now) {
         var next = Instant.MAX;
         for (var entry : runs.entrySet()) {
             var run = entry.getValue();
@@ -91,19 +92,48 @@ final class RequestRunner {
                 next = run.dueAt.isBefore(next) ? run.dueAt : next;
             } else if (!busyTasks.contains(entry.getKey().target())) {
                 run.dueAt = Instant.MAX;
-                start(entry.getKey(), run, caller);
+                start(entry.getKey(), run, record);
             }
         }
         return next;
     }
 
-    private void start(Request request, Run run, Requester caller) {
+    private void start(Request request, Run run, OwnerRecord record) {
+        var caller = record.submitter().toRequester();
         var target = request.target();
         Consumer<ChildCalls.Reply> callback = reply -> {
             busyTasks.remove(target);
             run.reply = Optional.of(reply);
             onReply.run();
         };
+        try {
+            if (request.isCheck()) {
+                calls.submit(record, children.claiming(ChildRecord.checked(owner, request)), true, callback);
+            } else if (request.isForApi()) {
+                calls.callApi(forApi(request, caller), callback);
+            } else {
+                startInChild(request, run, caller, callback);
+            }
+        } catch (IllegalArgumentException invalid) {
+            callback.accept(rejection(String.valueOf(invalid.getMessage())));
+        }
+    }
+
+    private static io.moorage.api.scheduler.Request forApi(Request request, Requester caller) {
+        var body = request.action().equals("GET")
+                ? Blob.EMPTY
+                : Blob.utf8(JsonText.print(request.arguments().path("body")));
+        return new io.moorage.api.scheduler.Request(
+                request.action(),
+                request.target(),
+                request.query(),
+                Map.of("content-type", "application/json"),
+                body,
+                caller);
+    }
+
+    private void startInChild(Request request, Run run, Requester caller, Consumer<ChildCalls.Reply> callback) {
+        var target = request.target();
         var child = request.action().isEmpty()
                 ? children.withTask(owner, target)
                 : children.find(target).filter(found -> found.owner().equals(owner));
@@ -124,17 +154,27 @@ final class RequestRunner {
         } else {
             var command =
                     request.arguments().valueStream().map(JsonNode::asText).toList();
-            try {
-                calls.run(child.get(), caller, new TaskId(target), command, callback);
-                busyTasks.add(target);
-            } catch (IllegalArgumentException invalid) {
-                callback.accept(rejection(String.valueOf(invalid.getMessage())));
-            }
+            calls.run(child.get(), caller, new TaskId(target), command, callback);
+            busyTasks.add(target);
         }
     }
 
     private static ChildCalls.Reply rejection(String message) {
         return new ChildCalls.Reply(400, JsonText.object().put("message", message));
+    }
+
+    /** Returns empty if the request must be sent again. */
+    private Optional<Outcome> outcome(Request request, Run run, ChildCalls.Reply reply, Instant now) {
+        if (request.isCheck() || request.isForApi()) {
+            return Optional.of(reply)
+                    .filter(any -> !reply.temporary() || reply.status() == STORE_FULL)
+                    .map(any -> new Outcome(
+                            reply.ok() ? 0 : reply.status(),
+                            reply.bytes().toUtf8(),
+                            reply.ok() ? "" : reply.message(),
+                            now));
+        }
+        return request.action().isEmpty() ? Optional.of(ofCommand(reply, now)) : ofAction(request, run, reply, now);
     }
 
     private static Outcome ofCommand(ChildCalls.Reply reply, Instant now) {
