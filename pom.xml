@@ -51,6 +51,7 @@
     <module>frameworks/flink</module>
     <module>frameworks/engines</module>
     <module>frameworks/pools</module>
+    <module>frameworks/applications</module>
     <module>frameworks/mesos-driver</module>
     <module>frameworks/spark</module>
     <module>agent/engine</module>

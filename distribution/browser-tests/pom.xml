@@ -73,6 +73,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-applications</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Only for the build order: a test installs its zip. -->
       <groupId>io.moorage</groupId>
       <artifactId>moorage-example-crew</artifactId>

@@ -72,6 +72,12 @@
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-applications</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Not on the class path: their zips are copied, and this only builds them first. -->
     <dependency>
       <groupId>io.moorage</groupId>
@@ -283,6 +289,12 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../frameworks/pools/target</directory>
+                  <includes>
+                    <include>*-${project.version}.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../frameworks/applications/target</directory>
                   <includes>
                     <include>*-${project.version}.zip</include>
                   </includes>

@@ -24,12 +24,18 @@ class DependencyRulesTest {
         "io.moorage.batch..",
         "io.moorage.engines..",
         "io.moorage.pools..",
+        "io.moorage.applications..",
         "io.moorage.framework..",
         "io.moorage.binpacking..",
         "io.moorage.plugin.."
     };
     private static final String[] FRAMEWORKS = {
-        "io.moorage.service..", "io.moorage.cron..", "io.moorage.batch..", "io.moorage.engines..", "io.moorage.pools.."
+        "io.moorage.service..",
+        "io.moorage.cron..",
+        "io.moorage.batch..",
+        "io.moorage.engines..",
+        "io.moorage.pools..",
+        "io.moorage.applications.."
     };
     private static final String SHARED = "io.moorage.framework..";
     private static final Set<String> PF4J_FOR_PLUGINS =
@@ -130,7 +136,7 @@ class DependencyRulesTest {
 
     @ArchTest
     static final ArchRule R6_FRAMEWORKS_NEVER_IMPORT_EACH_OTHER = slices().matching(
-                    "io.moorage.(service|cron|batch|engines|pools)..")
+                    "io.moorage.(service|cron|batch|engines|pools|applications)..")
             .should()
             .notDependOnEachOther()
             .as("R6: the bundled frameworks never import each other")

@@ -25,6 +25,7 @@ class PurityRulesTest {
         "io.moorage.engines.cluster..",
         "io.moorage.engines.model..",
         "io.moorage.engines.records..",
+        "io.moorage.applications..",
         "io.moorage.pools.cost..",
         "io.moorage.pools.fleet..",
         "io.moorage.pools.growth..",

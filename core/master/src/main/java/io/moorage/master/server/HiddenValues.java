@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Removes the values of environment variables, the URLs of webhooks and the hashes of proxies' passwords from responses to read-only callers, in the formats of Moorage, Marathon, Chronos and Mesos. */
 public final class HiddenValues {
-    private static final Set<String> ENVIRONMENTS = Set.of("env", "environment", "environmentVariables");
+    private static final Set<String> ENVIRONMENTS = Set.of("env", "environment", "environmentVariables", "variables");
     private static final Set<String> WEBHOOKS = Set.of("notify", "webhook");
     private static final String LOGIN = "login";
     private static final String LOGIN_LABEL_END = "_AUTH";
@@ -30,7 +30,7 @@ public final class HiddenValues {
     /** Takes a JSON document, or whole lines of JSON or of server-sent events. Anything else is returned as it is. */
     public static byte[] in(byte[] body) {
         var text = new String(body, StandardCharsets.UTF_8);
-        if (Stream.of("\"env", LOGIN + "\"", LOGIN_LABEL_END).noneMatch(text::contains)
+        if (Stream.of("\"env", "\"variables\"", LOGIN + "\"", LOGIN_LABEL_END).noneMatch(text::contains)
                 && WEBHOOKS.stream().noneMatch(field -> text.contains("\"" + field + "\""))) {
             return body;
         }

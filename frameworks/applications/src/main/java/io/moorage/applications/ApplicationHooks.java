@@ -1,0 +1,71 @@
+package io.moorage.applications;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.Environment;
+import io.moorage.workload.format.Variables;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.kind.Workload;
+import io.moorage.workload.operator.OperatorHooks;
+import io.moorage.workload.operator.StoredWorkload;
+import io.moorage.workload.page.KindPage;
+import io.moorage.workload.page.Page;
+import java.util.HashMap;
+import java.util.Optional;
+
+/** Connects the role, the history and the reports of applications to the operator library. */
+final class ApplicationHooks implements OperatorHooks {
+    /** An application whose parts all name one role is in that role, so that their team sees it. */
+    @Override
+    public Role role(String id, Role requested, JsonNode definition) {
+        var values = new HashMap<String, String>();
+        definition.path("variables").forEachEntry((name, value) -> values.put(name, value.asText()));
+        var named = definition
+                .path("parts")
+                .valueStream()
+                .map(part -> part.path("role").asText())
+                .distinct()
+                .toList();
+        var role = requested;
+        if (named.size() == 1 && !named.getFirst().isEmpty()) {
+            try {
+                role = new Role(Variables.fill(JsonText.object().put("role", named.getFirst()), values)
+                        .path("role")
+                        .asText());
+            } catch (IllegalArgumentException invalid) {
+                // The check of the parts reports it with the part's name.
+            }
+        }
+        var base = role;
+        return Environment.ofId(id).map(environment -> environment.role(base)).orElse(base);
+    }
+
+    @Override
+    public Optional<ObjectNode> submissionOf(String action, JsonNode arguments, StoredWorkload workload) {
+        return Optional.of(
+                action.equals("rollback")
+                        ? ReleaseHistory.rollback(workload, arguments)
+                        : ReleaseHistory.promotion(workload, arguments));
+    }
+
+    @Override
+    public Optional<OwnVersions> versions() {
+        return Optional.of(new ReleaseHistory());
+    }
+
+    @Override
+    public void addToReport(StoredWorkload workload, Workload report) {
+        ApplicationReport.addTo(workload, report);
+    }
+
+    @Override
+    public Optional<KindPage> kindPage() {
+        return ApplicationPages.list();
+    }
+
+    @Override
+    public Optional<Page> page(StoredWorkload workload) {
+        return ApplicationPages.of(workload);
+    }
+}

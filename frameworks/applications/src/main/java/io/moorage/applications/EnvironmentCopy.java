@@ -1,0 +1,59 @@
+package io.moorage.applications;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.Environment;
+import io.moorage.workload.route.PublicAddresses;
+import java.util.regex.Pattern;
+
+/** Moves a part into an environment. Its role then separates its volumes, secrets, names and network. */
+final class EnvironmentCopy {
+    private EnvironmentCopy() {}
+
+    /** @param role that of the environment's application */
+    static Part of(Part part, Environment environment, Role role) {
+        requireOwnData(part, environment);
+        var definition = PublicAddresses.relocated(
+                part.definition(), host -> mentions(host, environment) ? host : prefixed(host, environment));
+        var named = definition.path("role");
+        try {
+            definition.put("role", (named.isTextual() ? environment.role(new Role(named.asText())) : role).value());
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidReleaseException(part, "cannot run: " + invalid.getMessage());
+        }
+        return part.withDefinition(
+                definition.put("id", environment.copyId(definition.path("id").asText())));
+    }
+
+    private static String prefixed(String host, Environment environment) {
+        return host.startsWith("*.") ? "*." + environment.name() + host.substring(1) : environment.name() + "." + host;
+    }
+
+    /** A host name keeps its last two labels out of the comparison, so that an environment named 'shop' cannot take shop.org. */
+    private static boolean mentions(String host, Environment environment) {
+        return hasWord(host.replaceFirst("(^|\\.)[^.]*\\.[^.]*$", ""), environment)
+                && !hasWord(environment.application(), environment);
+    }
+
+    private static boolean hasWord(String text, Environment environment) {
+        return Pattern.compile("(?<![a-z0-9])" + environment.name() + "(?![a-z0-9])")
+                .matcher(text)
+                .find();
+    }
+
+    /** A directory of the agents is outside every role, so both copies would write to the same one. */
+    private static void requireOwnData(Part part, Environment environment) {
+        part.definition().findValues("volumes").stream()
+                .flatMap(JsonNode::valueStream)
+                .filter(volume -> !volume.path("readOnly").asBoolean())
+                .map(volume -> volume.path("host").asText())
+                .filter(path -> path.startsWith("/") && !hasWord(path, environment))
+                .findFirst()
+                .ifPresent(path -> {
+                    throw new InvalidReleaseException(
+                            part,
+                            "writes to the agents' directory '%.200s', which other environments use too. Mount it with 'readOnly: true', use a named volume, or put '%s' in the path with a variable."
+                                    .formatted(path, environment.name()));
+                });
+    }
+}

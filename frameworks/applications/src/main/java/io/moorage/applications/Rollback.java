@@ -1,0 +1,124 @@
+package io.moorage.applications;
+
+import io.moorage.workload.operator.Child;
+import io.moorage.workload.operator.Context;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Returns the workloads to the state before a release that has failed. */
+record Rollback(Application request, Status status, Release release, Context context) {
+    private static final int NAMED_MAX = 10;
+
+    /** Returns the next state of a release that has failed. */
+    static Release begin(Status status, Release release, Failure failure, Context context) {
+        var records = new Records(context.records());
+        var failed = release.withFailure(failure);
+        var before = records.before();
+        if (before.isPresent() && status.current() > 0) {
+            var restored = before.get().stream().filter(part -> !part.isJob()).toList();
+            var needs = Changes.needs(restored, context);
+            // A part that no release has reached keeps the changes that people have made.
+            restored.stream()
+                    .filter(part -> context.find(part.name())
+                            .filter(child -> Changes.isPart(child) && part.matches(child))
+                            .isPresent())
+                    .forEach(part -> needs.remove(part.name()));
+            records.putNeeds(needs);
+            return failed.in(Release.Phase.ROLLING_BACK, failure.message() + jobs(release, context), context.now());
+        }
+        records.removeBefore();
+        var consequence = status.current() == release.number()
+                ? " The other parts have the new release, and nothing was pruned."
+                : before.isPresent()
+                        ? " There is no earlier release, so the parts stay for inspection."
+                        : " No workload was changed.";
+        return failed.in(Release.Phase.FAILED, failure.message() + consequence, context.now());
+    }
+
+    private static String jobs(Release release, Context context) {
+        var started = context.children().stream()
+                .filter(child -> child.token().equals(release.name()) && child.exists() && ReleaseRun.isJob(child))
+                .map(Child::name);
+        var jobs = Stream.concat(release.ran().stream(), started).distinct().toList();
+        return jobs.isEmpty()
+                ? " No job had run."
+                : " These jobs had already run, and their changes to data stay: %s%s."
+                        .formatted(
+                                String.join(", ", jobs.stream().limit(NAMED_MAX).toList()),
+                                jobs.size() > NAMED_MAX ? " and others" : "");
+    }
+
+    /** Returns the hand-overs that remain. Only parts that have not been submitted can take anything. */
+    static HandOvers handOvers(List<Part> parts, Set<String> pending, Context context) {
+        if (pending.isEmpty()) {
+            return new HandOvers(parts, List.of());
+        }
+        // A giver that has been submitted holds its volume until its update has ended.
+        var unsettled = new Records(context.records())
+                .before().orElse(List.of()).stream()
+                        .filter(part -> !pending.contains(part.name())
+                                && context.find(part.name())
+                                        .filter(child -> !child.ready())
+                                        .isPresent());
+        return new HandOvers(
+                parts,
+                Stream.concat(Changes.running(context).stream(), unsettled).toList());
+    }
+
+    Release advance() {
+        var records = new Records(context.records());
+        var token = release.name() + "-rollback";
+        var directories =
+                records.parts(status.current()).stream().collect(Collectors.toMap(Part::name, Part::directory));
+        var parts = records.before().orElse(List.of()).stream()
+                .filter(part -> !part.isJob())
+                .map(part -> part.withDirectory(directories.getOrDefault(part.name(), "")))
+                .toList();
+        var needs = records.needs();
+        var pending = needs.keySet().stream()
+                .filter(name -> context.find(name)
+                        .filter(child -> child.token().equals(token))
+                        .isEmpty())
+                .collect(Collectors.toSet());
+        var names = parts.stream().map(Part::name).collect(Collectors.toSet());
+        var restoring = new Update(
+                context,
+                new Submissions(request, context, parts, handOvers(parts, pending, context)),
+                token,
+                needs,
+                List.of());
+        var progress = restoring.preview(parts).stream()
+                .filter(one -> needs.containsKey(one.part().name()))
+                .toList();
+        if (progress.stream().anyMatch(one -> one.stage() != Update.Stage.DONE && one.stage() != Update.Stage.FAILED)) {
+            restoring.advance(parts);
+            return release;
+        }
+        // New services serve until the earlier ones are back. Jobs stay, with their logs.
+        Predicate<Child> stays = child ->
+                names.contains(child.name()) || (ReleaseRun.isJob(child) && child.exists() && Changes.isPart(child));
+        Changes.keep(context, stays);
+        if (!context.children().stream().allMatch(stays)) {
+            return release;
+        }
+        records.removeBefore();
+        return progress.stream()
+                .filter(one -> one.stage() == Update.Stage.FAILED)
+                .findFirst()
+                .map(one -> release.in(
+                        Release.Phase.FAILED,
+                        "%s All parts have the definitions of release %d again, but %s"
+                                .formatted(
+                                        release.message(),
+                                        status.current(),
+                                        one.failure().message()),
+                        context.now()))
+                .orElseGet(() -> release.in(
+                        Release.Phase.ROLLED_BACK,
+                        "%s All parts are back at release %d.".formatted(release.message(), status.current()),
+                        context.now()));
+    }
+}
