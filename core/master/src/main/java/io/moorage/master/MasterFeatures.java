@@ -601,7 +601,7 @@ final class MasterFeatures {
                 storeBackups,
                 new UsageReportRoutes(context, links.usage(), chronicle.evictions(), usage.store(), usageReports),
                 new ExplainRoutes(context),
-                new BundleRoutes(context, bundles, storeGate),
+                new BundleRoutes(context, bundles, storeGate, taskFiles),
                 storeGate,
                 new SnapshotGate(snapshots, storeThreads),
                 new PeerStoreRoutes(stores.defaultStore(), storeThreads, snapshots),

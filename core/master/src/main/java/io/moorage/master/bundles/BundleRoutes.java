@@ -1,9 +1,16 @@
 package io.moorage.master.bundles;
 
+import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
+import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.endpoints.BoundedBody;
+import io.moorage.master.files.FileRoutes;
+import io.moorage.master.files.TaskFileSource;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
@@ -20,6 +27,9 @@ import io.moorage.protocol.api.BundleApi;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.SequenceInputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,12 +41,17 @@ public final class BundleRoutes implements Feature {
     /** Each holds a part in memory, or a thread. */
     private static final int REQUESTS_PER_CALLER_MAX = 16;
 
+    /** Such a file is held in memory. */
+    private static final int TASK_FILE_BYTES_MAX = 16 << 20;
+
     private final Map<String, Integer> requests = new ConcurrentHashMap<>();
     private final MasterContext master;
     private final Bundles bundles;
     private final StoreGate gate;
+    private final TaskFileSource files;
 
-    public BundleRoutes(MasterContext master, Bundles bundles, StoreGate gate) {
+    public BundleRoutes(MasterContext master, Bundles bundles, StoreGate gate, TaskFileSource files) {
+        this.files = files;
         this.gate = gate;
         this.master = master;
         this.bundles = bundles;
@@ -64,6 +79,7 @@ public final class BundleRoutes implements Feature {
         routes.handle(BundleApi.GET_BUILT_IMAGE, this::findBuilt);
         routes.handle(BundleApi.PUT_BUILT_IMAGE, this::recordBuilt);
         routes.handle(BundleApi.CREATE_BUNDLE, this::create);
+        routes.handle(BundleApi.CREATE_BUNDLE_FROM_TASK, this::createFromTask);
         routes.add(BundleApi.PUT_BUNDLE_PART, this::putPart);
         routes.handle(BundleApi.REMOVE_BUNDLE, call -> {
             boolean force = call.context().queryParam("force").contains("true");
@@ -108,6 +124,41 @@ public final class BundleRoutes implements Feature {
                         bundles.create(catalog, account, manifest).stream()
                                 .map(BundleManifest.Part::sha256)
                                 .toList()));
+    }
+
+    private void createFromTask(Call<BundleApi.TaskFile, BundleApi.BundleUpload> call) {
+        var grant = authorize(call.context());
+        var file = call.body();
+        if (!BundleEntry.isInside(file.path()) || file.path().length() > BundleEntry.PATH_BYTES_MAX) {
+            throw new HttpException(400, "'path' must name a file in the sandbox, such as 'out/result.txt'.");
+        }
+        var name = file.path().substring(file.path().lastIndexOf('/') + 1);
+        if (BundleEntry.isReserved(name)) {
+            throw new HttpException(400, "A bundle cannot have a file named '%s'.".formatted(name));
+        }
+        var task = new TaskKey(new FrameworkId(file.frameworkId()), new TaskId(file.taskId()));
+        AuditLog.asked(call.context(), JsonObject.of("role", grant.role().value(), "task", file.taskId()));
+        count(call.context());
+        files.readFinished(call.caller(), task, file.agentId().map(AgentId::new), file.path(), TASK_FILE_BYTES_MAX)
+                .onFailure(error -> FileRoutes.refuse(call.context(), error))
+                .onSuccess(content -> respond(call.context(), catalog -> storeFile(catalog, grant, name, content)));
+    }
+
+    private static BundleApi.BundleUpload storeFile(BundleCatalog catalog, Grant grant, String name, byte[] content)
+            throws IOException {
+        var account = new BundleCatalog.Account(grant.role(), grant::sharesQuotaWith);
+        var header = new BundleEntry(BundleEntry.Type.FILE, name, content.length).encode();
+        var entry = new SequenceInputStream(new ByteArrayInputStream(header), new ByteArrayInputStream(content));
+        var parts = new ArrayList<BundleManifest.Part>();
+        for (byte[] bytes; (bytes = entry.readNBytes(BundleManifest.PART_BYTES_MAX)).length > 0; ) {
+            parts.add(BundleManifest.Part.of(bytes));
+            catalog.putPart(account, parts.getLast(), new ByteArrayInputStream(bytes));
+        }
+        var manifest = new BundleManifest(grant.role(), parts);
+        if (!catalog.create(account, manifest).isEmpty()) {
+            throw new IOException("parts of a task's file were deleted during its upload");
+        }
+        return new BundleApi.BundleUpload(manifest.id(), grant.role().value(), List.of());
     }
 
     private void findBuilt(Call<Empty, BundleApi.BuiltImage> call) {

@@ -36,6 +36,7 @@ public record ExplainRoutes(MasterContext master) implements Feature {
     public void mount(Routes routes) {
         routes.add(ExplainApi.EXPLAIN_FRAMEWORK, this::framework);
         routes.handle(ExplainApi.EXPLAIN_ROLE, call -> ask(call.context(), new OfRole(call.role())));
+        routes.handle(ExplainApi.EXPLAIN_FIT, call -> call.respond(new ExplainApi.TaskFit(AgentSizes.shortfall(call))));
     }
 
     private void framework(RoutingContext context) {

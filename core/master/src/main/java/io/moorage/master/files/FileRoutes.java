@@ -143,7 +143,8 @@ public final class FileRoutes implements Feature {
                 .end(Buffer.buffer(content.data().toBytes()));
     }
 
-    static void refuse(RoutingContext context, Throwable error) {
+    /** Responds to a request whose read of a task's file has failed. */
+    public static void refuse(RoutingContext context, Throwable error) {
         if (error instanceof AgentFiles.AgentFilesException away
                 && !away.agentState().isEmpty()) {
             context.response().putHeader("retry-after", "1");

@@ -3,6 +3,7 @@ package io.moorage.master.files;
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToMaster;
 import io.moorage.master.agents.AgentFiles;
 import io.moorage.master.archive.ArchiveReader;
@@ -14,6 +15,7 @@ import io.moorage.master.taskhistory.TaskHistory;
 import io.moorage.master.transfers.FileRange;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
 import io.vertx.core.Future;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -96,6 +98,38 @@ public final class TaskFileSource {
                 offset,
                 length,
                 files.read(place.agentId(), task.frameworkId(), task.taskId(), place.path(), offset, length));
+    }
+
+    /** Reads a whole file of a terminated task for the caller. {@link FileRoutes#refuse} responds to a failure. */
+    public Future<byte[]> readFinished(Caller caller, TaskKey task, Optional<AgentId> agentId, String path, int bytesMax) {
+        return locate(caller, task, agentId, path).compose(place -> {
+            if (alive(place)) {
+                throw new HttpException(
+                        409,
+                        "Task '%s' is still running. Retry when it has finished."
+                                .formatted(task.taskId().value()));
+            }
+            return readRest(place, new ByteArrayOutputStream(), bytesMax);
+        });
+    }
+
+    private Future<byte[]> readRest(Place place, ByteArrayOutputStream done, int bytesMax) {
+        return read(place, done.size(), LinkProtocol.FILE_CHUNK_BYTES_MAX).compose(content -> {
+            if (!content.error().isEmpty()) {
+                throw new HttpException(404, content.error());
+            }
+            if (content.size() > bytesMax) {
+                throw new HttpException(
+                        413, "'%s' has %d bytes (limit %d).".formatted(place.path(), content.size(), bytesMax));
+            }
+            if (content.offset() != done.size() || (content.data().length() == 0 && done.size() < content.size())) {
+                throw new HttpException(404, "A part of '%s' has been deleted.".formatted(place.path()));
+            }
+            done.writeBytes(content.data().toBytes());
+            return done.size() < content.size()
+                    ? readRest(place, done, bytesMax)
+                    : Future.succeededFuture(done.toByteArray());
+        });
     }
 
     /** Reads as much from the offset up to {@code end} as the sandbox or the archive gives at once. */

@@ -50,6 +50,16 @@ public final class BundleApi {
             .or(413, "The bundle exceeds its limit or the quota.")
             .returns(200, "Upload the missing parts and repeat the request until none is missing.", BundleUpload.class);
 
+    public static final Operation<TaskFile, BundleUpload> CREATE_BUNDLE_FROM_TASK = Operation.post(
+                    "/bundles/from-task", WRITE, "Create a bundle from a file of a finished task")
+            .needs(LEADER)
+            .with(ROLE)
+            .accepts(TaskFile.class)
+            .or(404, "The task or the file does not exist.")
+            .or(409, "The task is still running.")
+            .or(413, "The file exceeds 16 MiB or the quota.")
+            .returns(200, "The bundle, which has the file without its directories.", BundleUpload.class);
+
     public static final Operation<Void, Empty> PUT_BUNDLE_PART = Operation.put(
                     "/bundle-parts/{sha256}", WRITE, "Upload a part of a bundle")
             .needs(LEADER)
@@ -82,6 +92,15 @@ public final class BundleApi {
     public record BuiltImage(
             @Field("The image's name; absent if no build is recorded, or its image was deleted.")
             Optional<String> image) {}
+
+    public record TaskFile(
+            String frameworkId,
+            String taskId,
+
+            @Field("Required if the task is not in the history.")
+            Optional<String> agentId,
+
+            @Field("Relative to the sandbox.") String path) {}
 
     public record BundleList(List<Bundle> bundles, List<BundleRole> roles, long quotaBytes) {}
 

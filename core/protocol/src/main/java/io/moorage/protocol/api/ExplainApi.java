@@ -39,6 +39,16 @@ public final class ExplainApi {
             .needs(DECISIONS)
             .returns(WorkloadExplanation.class);
 
+    public static final Operation<Empty, TaskFit> EXPLAIN_FIT = Operation.get(
+                    "/explain/fit", READ, "Explain why no agent is large enough for a task")
+            .needs(DECISIONS)
+            .with(CPUS, MEM, Parameter.text("role", "`*` by default."))
+            .returns(TaskFit.class);
+
+    public record TaskFit(
+            @Field("Absent if an agent is large enough once it is empty, or if a node pool may rent one.")
+            Optional<String> cause) {}
+
     public record OfferExplanation(
             Instant at,
             List<Claimant> claimants,
