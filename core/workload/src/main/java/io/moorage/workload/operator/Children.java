@@ -82,6 +82,7 @@ final class Children {
         table.remove(child.name());
         unlist(child);
         watch(child).forget(child.id());
+        onChange.accept(child.owner());
     }
 
     /** Treats a child's report as outdated until a newer one arrives. */
