@@ -23,6 +23,7 @@ import io.moorage.master.backup.BackupRepository;
 import io.moorage.master.backup.BackupRoutes;
 import io.moorage.master.backup.BackupSources;
 import io.moorage.master.backup.StoreBackupRoutes;
+import io.moorage.master.bundles.ArchiveUploads;
 import io.moorage.master.bundles.BuiltImages;
 import io.moorage.master.bundles.BundleRoutes;
 import io.moorage.master.bundles.Bundles;
@@ -376,6 +377,7 @@ final class MasterFeatures {
                 Stream.of(Optional.of(bundles), archive, backups, Optional.of(snapshots), Optional.of(checkpoints))
                         .<StoreArea>flatMap(Optional::stream)
                         .toList());
+        plugins.storeArchivesWith(new ArchiveUploads(bundles)::store);
         agents.links().readBundlesWith(bundles::read);
         agents.links().storeImagesWith(new BuiltImages(context, bundles, grants)::store);
         publication = config.zooKeeper()

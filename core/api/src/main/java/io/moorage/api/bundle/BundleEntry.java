@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /**
  * The header of one entry of a bundle: a type byte, the path's length in 2 bytes, the path in UTF-8, and the content's length
@@ -23,6 +24,8 @@ public record BundleEntry(Type type, String path, long size) {
     public static final int ENTRIES_MAX = 200_000;
     public static final int LINKS_MAX = 10_000;
     public static final int PATH_BYTES_MAX = 1_024;
+
+    private static final int PART_BYTES_TYPICAL = 1 << 20;
 
     /** The type of an entry. */
     @Experimental
@@ -59,6 +62,17 @@ public record BundleEntry(Type type, String path, long size) {
                 .put(name)
                 .putLong(size)
                 .array();
+    }
+
+    /**
+     * Returns whether this entry should begin a new part. A large file has parts of its own, and a small one ends a part with a
+     * probability that grows with its size. So a changed file leaves most parts as they are.
+     */
+    public boolean beginsPartAfter(BundleEntry previous) {
+        var checksum = new CRC32();
+        checksum.update(previous.path.getBytes(StandardCharsets.UTF_8));
+        return encode().length + size >= PART_BYTES_TYPICAL
+                || checksum.getValue() % PART_BYTES_TYPICAL < previous.encode().length + previous.size;
     }
 
     /** Reads the next header; empty at the end of the bundle. Throws an {@link IllegalArgumentException} if it is invalid. */

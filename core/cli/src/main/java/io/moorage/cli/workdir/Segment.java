@@ -12,34 +12,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32;
 
 /**
  * Consecutive entries that begin a new part. Boundaries depend only on the entry beside them, so a changed file leaves the
  * parts of all other segments as they are.
  */
 record Segment(List<LocalEntry> entries) {
-    private static final int BYTES_TYPICAL = 1 << 20;
-
     private static final int BUFFER_BYTES = 64 << 10;
 
-    /** A large file is a segment of its own. A small one ends a segment with a probability that grows with its size. */
     static List<Segment> split(List<LocalEntry> entries) {
         var segments = new ArrayList<Segment>();
         int start = 0;
         for (int next = 1; next <= entries.size(); next++) {
-            if (next == entries.size() || entries.get(next).bytes() >= BYTES_TYPICAL || isLast(entries.get(next - 1))) {
+            if (next == entries.size()
+                    || entries.get(next).header().beginsPartAfter(entries.get(next - 1).header())) {
                 segments.add(new Segment(entries.subList(start, next)));
                 start = next;
             }
         }
         return segments;
-    }
-
-    private static boolean isLast(LocalEntry entry) {
-        var checksum = new CRC32();
-        checksum.update(entry.header().path().getBytes(StandardCharsets.UTF_8));
-        return checksum.getValue() % BYTES_TYPICAL < entry.bytes();
     }
 
     /** Returns a digest that changes with the content, without reading any; empty if a file is too new for that. */

@@ -147,6 +147,10 @@ final class BundleCatalog {
         }
     }
 
+    byte[] readPart(Role role, BundleManifest.Part part, long offset, int length) throws IOException {
+        return store.read(BundleKeys.of(role).part(part.sha256()), offset, length);
+    }
+
     /** Returns the ID of a build's image, which then stays for as long as a new upload would. */
     Optional<String> findBuilt(Role role, String key) throws IOException {
         var digest = new BuildRecords(store, role, BuildRecords.RECORDS_MAX).find(key);

@@ -20,6 +20,8 @@ public final class RequestBytes extends InputStream {
 
     private static final long SILENCE_SECONDS_MAX = 120;
 
+    private static final long UNKNOWN_LENGTH = Long.MAX_VALUE;
+
     private final HttpServerRequest request;
     private final Context context = Vertx.currentContext();
     private final BlockingQueue<Optional<Buffer>> chunks = new LinkedBlockingQueue<>();
@@ -32,21 +34,45 @@ public final class RequestBytes extends InputStream {
 
     /** Throws an {@link HttpException} if the request does not state its length. */
     public RequestBytes(HttpServerRequest request) {
-        var stated = request.getHeader("content-length");
-        if (stated == null) {
-            throw new HttpException(411, "The request needs a Content-Length header.");
-        }
+        this(
+                request,
+                statedLength(request)
+                        .orElseThrow(() -> new HttpException(411, "The request needs a Content-Length header.")));
+    }
+
+    /** Also accepts a chunked body, whose {@link #length} is unknown. */
+    public static RequestBytes ofAnyLength(HttpServerRequest request) {
+        return new RequestBytes(request, statedLength(request).orElse(request.isEnded() ? 0 : UNKNOWN_LENGTH));
+    }
+
+    private static Optional<Long> statedLength(HttpServerRequest request) {
+        return Optional.ofNullable(request.getHeader("content-length")).map(Long::valueOf);
+    }
+
+    private RequestBytes(HttpServerRequest request, long length) {
         this.request = request;
-        length = Long.parseLong(stated);
+        this.length = length;
         left = length;
         if (!request.isEnded()) {
+            if (length == UNKNOWN_LENGTH) {
+                // An empty chunk marks the end, as in HTTP/1.1.
+                request.endHandler(nothing -> chunks.add(Optional.of(Buffer.buffer())));
+            }
             request.pause()
-                    .handler(next -> chunks.add(Optional.of(next)))
+                    .handler(this::receive)
                     .exceptionHandler(error -> chunks.add(Optional.empty()))
                     .fetch(WINDOW_CHUNKS);
         }
         if ("100-continue".equalsIgnoreCase(request.getHeader("expect"))) {
             request.response().writeContinue();
+        }
+    }
+
+    private void receive(Buffer next) {
+        if (next.length() > 0) {
+            chunks.add(Optional.of(next));
+        } else {
+            request.fetch(1);
         }
     }
 
@@ -87,9 +113,13 @@ public final class RequestBytes extends InputStream {
             var next = broken ? null : chunks.poll(SILENCE_SECONDS_MAX, TimeUnit.SECONDS);
             if (next == null || next.isEmpty()) {
                 broken = true;
-                throw new IOException("the sender stopped %d bytes before the end".formatted(left));
+                throw new IOException(
+                        length == UNKNOWN_LENGTH
+                                ? "the sender stopped before the end"
+                                : "the sender stopped %d bytes before the end".formatted(left));
             }
             chunk = next.get();
+            left = length == UNKNOWN_LENGTH && chunk.length() == 0 ? 0 : left;
             position = 0;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -9,7 +9,6 @@ import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.BundleManifest.Part;
 import io.moorage.api.bundle.StoredImage;
-import io.moorage.api.store.ObjectStore;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.stores.EncryptedStore;
 import io.moorage.master.stores.Grant;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +63,7 @@ class BundleCatalogTest {
     @Test
     void shouldAcceptUploadsBesideADamagedEncryptedManifest(@TempDir Path directory) throws IOException {
         var keys = Keyring.ofStore(RecoveryKey.of(ClusterSecret.random()), directory);
-        var store = new EncryptedStore(new FakeStore(), keys);
+        var store = new EncryptedStore(new FakeStore(objects), keys);
         catalog = new BundleCatalog(() -> CONFIG, store, () -> inUse, () -> now);
         var damaged = upload(TEAM, 1);
         objects.replaceAll((key, content) -> key.contains("/manifests/") ? new byte[content.length] : content);
@@ -125,7 +123,7 @@ class BundleCatalogTest {
 
     @Test
     void shouldLimitTheRecordsOfBuildsAndDropThoseOfDeletedImagesFirst() throws IOException {
-        var built = new BuildRecords(new FakeStore(), TEAM, 2);
+        var built = new BuildRecords(new FakeStore(objects), TEAM, 2);
         var kept = "a".repeat(64);
         built.put("first", kept, kept::equals);
         built.put("deleted", "b".repeat(64), kept::equals);
@@ -243,7 +241,7 @@ class BundleCatalogTest {
         }
         objects.clear();
 
-        var store = new BundleStore(new FakeStore(), own, Optional::empty);
+        var store = new BundleStore(new FakeStore(objects), own, Optional::empty);
         catalog = new BundleCatalog(() -> CONFIG, store.get(), () -> inUse, () -> now);
 
         assertThat(listed()).containsExactly(bundle.id());
@@ -322,7 +320,7 @@ class BundleCatalogTest {
     private BundleCatalog restoredLeader(Set<String> inBackups) {
         return new BundleCatalog(
                 () -> CONFIG,
-                new FakeStore(),
+                new FakeStore(objects),
                 () -> inUse,
                 () -> inBackups,
                 Optional.of(new ClusterId("restored")),
@@ -353,7 +351,7 @@ class BundleCatalogTest {
     }
 
     private BundleCatalog newLeader() {
-        return new BundleCatalog(() -> CONFIG, new FakeStore(), () -> inUse, () -> now);
+        return new BundleCatalog(() -> CONFIG, new FakeStore(objects), () -> inUse, () -> now);
     }
 
     private void sweepAfter(Duration duration) throws IOException {
@@ -403,39 +401,5 @@ class BundleCatalogTest {
                 .isInstanceOf(HttpException.class)
                 .hasFieldOrPropertyWithValue("status", status)
                 .hasMessageContaining(message);
-    }
-
-    private final class FakeStore implements ObjectStore {
-        @Override
-        public String scheme() {
-            return "memory";
-        }
-
-        @Override
-        public void open(String location) {}
-
-        @Override
-        public void put(String key, InputStream content, long length) throws IOException {
-            objects.put(key, content.readAllBytes());
-        }
-
-        @Override
-        public byte[] read(String key, long offset, int length) throws IOException {
-            var content = Optional.ofNullable(objects.get(key)).orElseThrow(() -> new NoSuchFileException(key));
-            return Arrays.copyOfRange(content, (int) offset, (int) Math.min(content.length, offset + length));
-        }
-
-        @Override
-        public List<Entry> list(String directory) {
-            return objects.entrySet().stream()
-                    .filter(object -> object.getKey().startsWith(directory + "/"))
-                    .map(object -> new Entry(object.getKey(), object.getValue().length))
-                    .toList();
-        }
-
-        @Override
-        public void delete(String key) {
-            objects.remove(key);
-        }
     }
 }

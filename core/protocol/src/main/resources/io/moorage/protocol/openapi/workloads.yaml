@@ -132,6 +132,37 @@ paths:
                   - {$ref: '#/components/schemas/WorkloadVersions'}
                   - {$ref: '#/components/schemas/WorkloadDiff'}
                   - {$ref: '#/components/schemas/PageRows'}
+    put:
+      operationId: putWorkloadArchive
+      summary: Create or replace a workload from a tar archive, such as an application from its directory
+      description: >-
+        The master stores the archive as a bundle. The kind receives a definition with the bundle's ID in `archive`, and with
+        every parameter but `dryRun` as a field. `FIELD.KEY=TEXT` sets an entry of a map, such as `variables.TAG=1.4`.
+      parameters:
+        - {name: dryRun, in: query, description: 'Only validates the fields, and not the files.', schema: {type: boolean}}
+        - {name: role, in: query, description: 'By default the token''s only role, or else `*`.', schema: {type: string}}
+        - {name: fields, in: query, description: 'Further fields, such as `path` and `prune`.', style: form, explode: true, schema: {type: object, additionalProperties: {type: string}}}
+      requestBody:
+        required: true
+        content:
+          application/x-tar: {schema: {type: string, format: binary}}
+          application/gzip: {schema: {type: string, format: binary}}
+      responses:
+        '200':
+          description: The workload was updated, unchanged or validated.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AppliedWorkload'}}}
+        '201':
+          description: The workload was created.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AppliedWorkload'}}}
+        '400':
+          description: The archive is damaged, or has a special file or a path or link that leads out of it.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
+        '413':
+          description: The files exceed the limit of a bundle or the quota.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
+        '422':
+          description: A field is invalid, or the kind takes no archive.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
     patch:
       operationId: scaleWorkload
       summary: Scale a workload

@@ -28,6 +28,7 @@ public final class PluginFeature implements Feature {
     private final PluginHost host;
     private final HostLinks links;
     private final Optional<PluginReplication> replication;
+    private ArchiveRequest.Store archives = (context, role, next) -> context.fail(404);
 
     /** Creates the host. It runs {@code onChange} when a plugin may have become ready. */
     public PluginFeature(
@@ -62,9 +63,14 @@ public final class PluginFeature implements Feature {
         return responses;
     }
 
+    /** Sets where the archives of workloads go. Call it before {@link #mount}. */
+    public void storeArchivesWith(ArchiveRequest.Store store) {
+        archives = store;
+    }
+
     @Override
     public void mount(Routes routes) {
-        routes.claim(new PluginRequests(master, host, responses, changes));
+        routes.claim(new PluginRequests(master, host, responses, changes, archives));
         routes.add(AgentLinkApi.CONNECT_SCHEDULER_HOST, context -> {
             boolean fromOwner = LocalOwner.sent(context.request());
             WebSockets.accept(context, "scheduler host", links.open(), socket -> links.accept(socket, fromOwner));

@@ -32,7 +32,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Hands a request whose path a plugin claimed to that plugin, whole. */
-record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses responses, RecentChanges changes)
+record PluginRequests(
+        MasterContext master,
+        PluginHost plugins,
+        PendingResponses responses,
+        RecentChanges changes,
+        ArchiveRequest.Store archives)
         implements Routes.ClaimedPaths {
     private static final String PRINCIPAL = "x-moor-principal";
     private static final Set<String> NOT_FOR_PLUGINS = Set.of("authorization", "cookie", PRINCIPAL);
@@ -73,12 +78,22 @@ record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses
         if (!master.loop().published().leads()) {
             Answers.later(context, "This master is not the leader.");
         } else if (!HoldGuard.rejectsEdit(context, master.loop())) {
-            BoundedBody.read(
-                    master.vertx(),
-                    context.request(),
-                    Request.BODY_BYTES_MAX,
-                    body -> ask(context, uri.path(), uri.parameters(), body, plugin));
+            ArchiveRequest.of(context.request())
+                    .ifPresentOrElse(
+                            archive -> upload(context, archive, plugin),
+                            () -> BoundedBody.read(
+                                    master.vertx(),
+                                    context.request(),
+                                    Request.BODY_BYTES_MAX,
+                                    body -> ask(context, uri.path(), uri.parameters(), body, plugin)));
         }
+    }
+
+    private void upload(RoutingContext context, ArchiveRequest request, PluginHost.Answerer plugin) {
+        archives.store(context, request.role(master.authority().requester(Caller.of(context))), bundle -> {
+            context.request().headers().set("content-type", Answers.JSON).remove("content-length");
+            ask(context, request.path(), request.query(), Buffer.buffer(request.body(bundle)), plugin);
+        });
     }
 
     private boolean authorize(RoutingContext context, PluginId plugin) {
