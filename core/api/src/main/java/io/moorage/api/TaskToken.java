@@ -18,6 +18,12 @@ public record TaskToken(String token, String authority, String masters) {
     public static final Map<String, String> VARIABLES =
             Map.of("MOOR_TOKEN_FILE", "token", "MOOR_CA_FILE", "authority.pem", "MOOR_MASTER_FILE", "masters");
 
+    /** The variable with the path of {@link #CLI}. */
+    public static final String CLI_VARIABLE = "MOORAGE_CLI";
+
+    /** The directory's script that runs the agent's own {@code moor}. A task with an image has none. */
+    public static final String CLI = "moor";
+
     /** Returns the request for a token, whose key is the submitter with whom the token is revoked. */
     public static SecretReference reference(TokenScope scope, Optional<String> submitter) {
         return new SecretReference(

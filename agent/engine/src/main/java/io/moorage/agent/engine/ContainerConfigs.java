@@ -198,8 +198,12 @@ final class ContainerConfigs {
         if (TaskToken.scopeOf(task).isEmpty()) {
             return Map.of();
         }
-        var seenAt = task.container().filter(ContainerInfo::hasImage).isPresent() ? "/mnt/mesos/sandbox" : sandbox;
+        boolean hasImage = task.container().filter(ContainerInfo::hasImage).isPresent();
+        var seenAt = hasImage ? "/mnt/mesos/sandbox" : sandbox;
         var variables = new TreeMap<>(TaskToken.VARIABLES);
+        if (!hasImage) {
+            variables.put(TaskToken.CLI_VARIABLE, TaskToken.CLI);
+        }
         variables.replaceAll((name, file) -> String.join("/", seenAt, TaskToken.DIRECTORY, file));
         return variables;
     }

@@ -123,7 +123,7 @@ final class MountTree {
         for (var path : forms(wanted)) {
             for (int depth = 1; depth <= path.getNameCount(); depth++) {
                 var ancestor = HOST.resolve(path.subpath(0, depth));
-                if (!isPlain(ancestor)) {
+                if (!isPlain(ancestor) || !Files.isDirectory(staged(ancestor))) {
                     break;
                 }
                 if (isClosedTo(ancestor, uid)) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,8 +23,9 @@ import org.slf4j.LoggerFactory;
  * @param sandbox a path without links
  * @param needed the host's paths that the task needs even if they are in a directory that is replaced
  * @param data the agent's data directory
+ * @param programs the files of the agent's installation that the task may run
  */
-record PrivateView(Path sandbox, TeamDirectories team, List<Path> needed, Path data, Path javaHome) {
+record PrivateView(Path sandbox, TeamDirectories team, List<Path> needed, Path data, List<Path> programs) {
     static final Path TMP = Path.of("/tmp");
 
     /** The content of {@code /tmp} is in the sandbox, so it is measured, limited and deleted with that. */
@@ -81,14 +83,14 @@ record PrivateView(Path sandbox, TeamDirectories team, List<Path> needed, Path d
         }
     }
 
-    /** The agent's data and Java may be in root's home, where they are by default if root starts the agent by hand. */
+    /** The agent's data and programs may be in root's home, where they are by default if root starts the agent by hand. */
     void openWays(MountTree tree) throws IOException {
         // A team's root container can create setuid files in a volume. No rename or hard link leaves a mount.
         tree.keepIfNeeded(data.toRealPath(), List.of(data));
         var shown = new ArrayList<>(needed);
         shown.add(data.resolve("work"));
         shown.add(data.resolve("builds"));
-        tree.openWayTo(List.of(data, javaHome), shown, team.uid());
+        tree.openWayTo(Stream.concat(Stream.of(data), programs.stream()).toList(), shown, team.uid());
     }
 
     /** Root owns the directory, so the user's other tasks cannot replace the mount points in it. */

@@ -2,7 +2,9 @@ package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.keeper.Descriptor;
 import io.moorage.agent.runtime.HostVolumes;
+import io.moorage.agent.runtime.TaskCli;
 import io.moorage.api.ContainerId;
+import io.moorage.api.TaskToken;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Mount;
 import java.io.IOException;
@@ -94,7 +96,12 @@ public final class PrivateViews {
             return Optional.empty();
         }
         var needed = new ArrayList<>(
-                List.of(Path.of(container.sandbox()), config.keeperDirectory().toAbsolutePath(), config.javaHome()));
+                List.of(Path.of(container.sandbox()), config.keeperDirectory().toAbsolutePath()));
+        var programs = new ArrayList<>(List.of(config.javaHome()));
+        if (container.environment().containsKey(TaskToken.CLI_VARIABLE)) {
+            programs.addAll(TaskCli.files());
+        }
+        needed.addAll(programs);
         // Volumes can be links.
         container.volumes().forEach(volume -> needed.add(Path.of(volume.hostPath())));
         HostVolumes.of(container).stream()
@@ -117,6 +124,6 @@ public final class PrivateViews {
                 needed,
                 Objects.requireNonNull(
                         config.keeperDirectory().toAbsolutePath().normalize().getParent()),
-                config.javaHome()));
+                programs));
     }
 }

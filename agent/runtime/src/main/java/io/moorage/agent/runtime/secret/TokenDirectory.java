@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.secret;
 
 import io.moorage.agent.runtime.HostUser;
+import io.moorage.agent.runtime.TaskCli;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskToken;
 import io.moorage.trust.files.TaskFile;
@@ -27,6 +28,11 @@ record TokenDirectory(Path path) {
                 user.get().own(draft);
             }
             Files.move(draft, path.resolve(entry.getKey()));
+        }
+        if (!image) {
+            var draft = draft(TaskCli.script());
+            Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("r-xr-xr-x"));
+            Files.move(draft, path.resolve(TaskToken.CLI));
         }
     }
 
