@@ -1,12 +1,14 @@
-"""A client for Moorage's batch jobs. See docs/workloads/local-code.md."""
+"""A client for Moorage's batch jobs and applications. See docs/workloads/local-code.md."""
 
+from ._application import Application, Release
 from ._client import Client, Job
-from ._errors import ApiError, JobFailedError, MoorageError, RemoteError, UnavailableError
+from ._errors import ApiError, JobFailedError, MoorageError, ReleaseFailedError, RemoteError, UnavailableError
 from ._executor import Executor
-from ._models import Applied, JobFields, Result, Status
+from ._models import Applied, JobFields, ReleaseStatus, Result, Status
 
 __all__ = [
     "ApiError",
+    "Application",
     "Applied",
     "Client",
     "Executor",
@@ -14,6 +16,9 @@ __all__ = [
     "JobFailedError",
     "JobFields",
     "MoorageError",
+    "Release",
+    "ReleaseFailedError",
+    "ReleaseStatus",
     "RemoteError",
     "Result",
     "Status",

@@ -218,8 +218,7 @@ def parts(entries: list[Entry]) -> Iterator[bytes]:
             pending.clear()
 
 
-def upload(transport: Transport, entries: list[Entry], role: str | None, what: str, advice: str) -> str:
-    """Sends the parts that the role lacks, and returns the bundle's ID."""
+def check_size(transport: Transport, entries: list[Entry], what: str, advice: str) -> None:
     limit = transport.json("GET", url("bundle-limits"))["bundleBytes"]
     if (total := sum(entry.total() for entry in entries)) > limit:
         largest = ", ".join(f"'{one.path}' ({one.size:,})" for one in sorted(entries, key=lambda one: -one.size)[:5])
@@ -227,6 +226,11 @@ def upload(transport: Transport, entries: list[Entry], role: str | None, what: s
             f"Cannot upload {what}: {total:,} bytes exceed the limit of {limit:,}. The largest files are {largest}. "
             f"{advice}, or ask an operator to raise the setting 'bundle-max'."
         )
+
+
+def upload(transport: Transport, entries: list[Entry], role: str | None, what: str, advice: str) -> str:
+    """Sends the parts that the role lacks, and returns the bundle's ID."""
+    check_size(transport, entries, what, advice)
     listed = [{"sha256": hashlib.sha256(part).hexdigest(), "size": len(part)} for part in parts(entries)]
     for _ in range(ROUNDS_MAX):
         bundle = transport.json("POST", url("bundles", role=role), {"parts": listed})

@@ -1,4 +1,4 @@
-"""Submits and follows batch jobs."""
+"""Submits workloads, and follows batch jobs."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any, Literal, overload
 
 from . import _bundle, _environment, _format, _keywords, _outputs
+from ._application import Application, Release
 from ._errors import ApiError, JobFailedError, MoorageError, UnavailableError
 from ._models import Applied, JobFields, Result, Status, parse
 from ._transport import Response, Transport, url
@@ -79,6 +80,49 @@ class Client:
         """
         resolve = functools.partial(_environment.resolve_all, self, dry_run=dry_run)
         return _format.apply(self._transport, definition, self.upload, resolve, dry_run)
+
+    def deploy(
+        self,
+        directory: str | os.PathLike[str],
+        *,
+        name: str | None = None,
+        path: str | os.PathLike[str] | None = None,
+        env: str | None = None,
+        variables: Mapping[str, object] | None = None,
+        role: str | None = None,
+        commit: str | None = None,
+        prune: bool = False,
+        force: bool = False,
+        take_over: bool = False,
+        watch: str | None = None,
+        expire: str | None = None,
+        volumes_from: str | None = None,
+    ) -> Release:
+        """Uploads a directory without its ignored files, and starts a release of the application `name`.
+
+        `name` is by default that of the directory. `path` is the directory or file in it that has the definitions or
+        the Compose project. The other arguments are the flags of `moor run`.
+        """
+        entries = _bundle.scan(Path(directory))
+        _bundle.check_size(self._transport, entries, f"'{directory}'", "List large files in .moorignore")
+        fields = {
+            "path": None if path is None else Path(path).as_posix(),
+            "role": role,
+            "commit": commit,
+            "watch": watch,
+            "expire": expire,
+            "volumesFrom": volumes_from,
+            **{flag: "true" for flag, on in {"prune": prune, "force": force, "takeOver": take_over}.items() if on},
+            **{
+                f"variables.{key}": str(v).lower() if isinstance(v, bool) else v for key, v in (variables or {}).items()
+            },
+        }
+        name = name or Path(directory).resolve().name
+        return self.application(f"{name}/{env}" if env else name)._deploy(entries, fields)
+
+    def application(self, id: str) -> Application:
+        """Returns an existing application, or an environment such as `shop/staging`."""
+        return Application(self._transport, id)
 
     def upload(self, directory: str | os.PathLike[str], *, role: str | None = None, omit: Sequence[str] = ()) -> str:
         """Uploads a directory without its ignored files, and returns an ID for `workdir`."""

@@ -21,5 +21,9 @@ class JobFailedError(MoorageError):
     """A job or one of its tasks did not succeed."""
 
 
+class ReleaseFailedError(MoorageError):
+    """A release of an application failed, was rolled back or was replaced."""
+
+
 class RemoteError(MoorageError):
     """The traceback of an exception on an agent. It is the `__cause__` of that exception, or replaces it."""

@@ -1,4 +1,4 @@
-"""The records of the batch API. tests/test_models.py compares them with the OpenAPI document."""
+"""The records of the API. tests/test_models.py compares those of jobs with the OpenAPI document."""
 
 from __future__ import annotations
 
@@ -114,7 +114,26 @@ class Applied:
     changed: bool
 
 
-Model = TypeVar("Model", Status, Result, Applied)
+@dataclasses.dataclass(frozen=True)
+class ReleaseStatus:
+    """One release of an application. It is `on_hold` while a canary or a pause waits for you."""
+
+    number: int
+    phase: str
+    cause: str
+    at: str
+    message: str = ""
+    author: str | None = None
+    commit: str = ""
+    ended_at: str | None = None
+    on_hold: bool = False
+
+    @property
+    def done(self) -> bool:
+        return self.phase in ("SUCCEEDED", "FAILED", "ROLLED_BACK", "REPLACED")
+
+
+Model = TypeVar("Model", Status, Result, Applied, ReleaseStatus)
 
 
 def json_name(field: str) -> str:

@@ -22,6 +22,7 @@ CONNECT_SECONDS = 5
 READ_SECONDS = 30
 UPLOAD_SECONDS = 300
 RETRY_SECONDS = 0.25
+GZIP_MAGIC = b"\x1f\x8b"
 
 
 class _UntrustedError(Exception):
@@ -50,7 +51,7 @@ def url(*segments: str, **query: object) -> str:
 
 
 class Transport:
-    """Repeats a request until a master serves it, so every request must be idempotent. Thread-safe."""
+    """Repeats a request until a master serves it, so it must be idempotent or sent `once`. Thread-safe."""
 
     def __init__(self, master: str | None, token: str | None, patience: float) -> None:
         self.patience = patience
@@ -78,10 +79,12 @@ class Transport:
             raise MoorageError("The token contains spaces or special characters. Copy it again.")
         self._token = token
 
-    def json(self, method: str, target: str, body: object = None) -> Any:
-        return json.loads(self.request(method, target, body).body)
+    def json(self, method: str, target: str, body: object = None, *, once: bool = False) -> Any:
+        return json.loads(self.request(method, target, body, once=once).body)
 
-    def request(self, method: str, target: str, body: object = None, patience: float | None = None) -> Response:
+    def request(
+        self, method: str, target: str, body: object = None, patience: float | None = None, *, once: bool = False
+    ) -> Response:
         data = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
         start = time.monotonic()
         attempts = 0
@@ -110,7 +113,7 @@ class Transport:
             attempts += 1
             # A wrong address fails at once, but an outage of a cluster that has responded is waited for.
             limit = (self.patience if patience is None else patience) if self._reached else 0
-            if attempts > len(self._masters) and time.monotonic() - start >= limit:
+            if once or (attempts > len(self._masters) and time.monotonic() - start >= limit):
                 raise UnavailableError(f"Cannot use the master {address}: {problem.rstrip('.')}.")
             if attempts >= len(self._masters):
                 time.sleep(RETRY_SECONDS)
@@ -143,7 +146,8 @@ class Transport:
                 self._learn_masters(link)
         if self._rereads:
             link.headers = {"Authorization": f"Bearer {self._token}"}
-        response = _exchange(link, method, target, data, UPLOAD_SECONDS if "/bundle" in target else READ_SECONDS)
+        uploads = "/bundle" in target or _media(target, data) != "application/json"
+        response = _exchange(link, method, target, data, UPLOAD_SECONDS if uploads else READ_SECONDS)
         self._reached = True
         return response
 
@@ -192,15 +196,20 @@ def _connect_tls(address: Address, context: ssl.SSLContext) -> http.client.HTTPC
 def _exchange(link: _Link, method: str, target: str, data: bytes | None, timeout: float) -> Response:
     if link.connection.sock is None:
         raise ConnectionError("the master closed the connection")
-    media = "application/octet-stream" if "/bundle-parts/" in target else "application/json"
     try:
         link.connection.sock.settimeout(timeout)
-        link.connection.request(method, target, data, {**link.headers, "Content-Type": media})
+        link.connection.request(method, target, data, {**link.headers, "Content-Type": _media(target, data)})
         response = link.connection.getresponse()
         return Response(response.status, response.headers, response.read())
     except BaseException:  # After Ctrl-C too, because the next request would read this response.
         link.close()
         raise
+
+
+def _media(target: str, data: bytes | None) -> str:
+    if target.startswith(url("bundle-parts")):
+        return "application/octet-stream"
+    return "application/gzip" if data and data.startswith(GZIP_MAGIC) else "application/json"
 
 
 def _reason(response: Response) -> str:
