@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -99,6 +100,20 @@ class ChildOwnershipTest {
                     HttpRequest.newBuilder(master.uri(KINDS + "bundled/two")).DELETE());
             Await.eventually(
                     "the owner is gone", () -> master.get(KINDS + "bundled/two").statusCode() == 404);
+        }
+    }
+
+    @Test
+    void shouldFilterByAnOwnerWithMoreChildrenThanOneQueryMayNest() throws IOException {
+        try (var master = start()) {
+            run(master, "bundled", "shop", "'padding': 1100");
+
+            for (var route : List.of("history/tasks?", "logs?pattern=x&", "usage/report?", "lists/changes?")) {
+                var path = "/moorage/v1/" + route + "owner=";
+                assertThat(master.get(path + "bundled:shop").statusCode()).as(route).isEqualTo(200);
+                assertThat(master.get(path + "bundled:none").statusCode()).as(route).isEqualTo(404);
+                assertThat(master.get(path + "shop").statusCode()).as(route).isEqualTo(400);
+            }
         }
     }
 

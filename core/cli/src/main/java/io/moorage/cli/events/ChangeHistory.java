@@ -55,7 +55,16 @@ public final class ChangeHistory {
                 .toList();
     }
 
-    private static Optional<EventLine> line(JsonNode item) {
+    /** Returns the latest changes of {@code KIND:ID} and its children, the oldest first. */
+    List<JsonNode> ofOwner(String owner) {
+        return Json.elements(master.get(PATH + "&owner=" + MasterClient.query(owner))
+                        .orFail("Cannot list the events of '%s'.".formatted(owner), "List the workloads with 'moor ps'.")
+                        .json()
+                        .path("items"))
+                .reversed();
+    }
+
+    static Optional<EventLine> line(JsonNode item) {
         var subject = item.at("/subject/type").asText().equals(Subject.Type.TASK.label())
                 ? new Subject(Subject.Type.TASK, item.at("/subject/id").asText())
                 : Subject.CLUSTER;

@@ -4,20 +4,26 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.EventStream;
 import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.workload.WorkloadResolver;
+import io.moorage.cli.workload.kind.SingleTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "events",
-        description = "Show cluster events, one per line.",
+        description = "Show the events of the cluster or of a workload, one per line.",
         footer = {"", "Times are in UTC. A time followed by ~ is estimated from neighboring events."})
 public final class EventsVerb extends AskingVerb {
     /** The master replays past events without pausing, so a pause marks the end of the replay. */
@@ -28,6 +34,13 @@ public final class EventsVerb extends AskingVerb {
     private static final String RESET = "reset";
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "only the changes and failed tasks of this workload and its parts, such as application:shop")
+    private Optional<String> id = Optional.empty();
 
     @Option(
             names = {"-f", "--follow"},
@@ -45,12 +58,43 @@ public final class EventsVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        if (follow) {
+        if (id.isPresent()) {
+            var workload = new WorkloadResolver(master()).find(id.get());
+            if (workload instanceof SingleTask) {
+                throw FailedException.usage(
+                        "Cannot list the events of '%s'.".formatted(id.get()),
+                        "It is a task, not a workload.",
+                        "Use 'moor describe %s'.".formatted(id.get()));
+            }
+            printOwned(master(), workload.label());
+        } else if (follow) {
             printNew(master());
         } else {
             printPast(master());
         }
         return ExitCode.OK;
+    }
+
+    /** The stream has no events of workloads, so this polls the list of changes. */
+    private void printOwned(MasterClient master, String owner) throws InterruptedException {
+        var history = new ChangeHistory(master);
+        var changes = history.ofOwner(owner);
+        if (!follow) {
+            changes.forEach(this::printChange);
+            return;
+        }
+        var outage = new Outage(master, Outage.FOLLOW_MAX, line -> warn(line.strip()));
+        while (!surroundings().out().checkError()) {
+            var known = Set.copyOf(changes);
+            Thread.sleep(POLL_INTERVAL);
+            changes = outage.bridge(() -> history.ofOwner(owner));
+            changes.stream().filter(change -> !known.contains(change)).forEach(this::printChange);
+        }
+    }
+
+    private void printChange(JsonNode change) {
+        ChangeHistory.line(change).ifPresent(line -> say(line.text()));
+        answerLine(change);
     }
 
     /** Resumes a broken stream after its last event. A master that cannot continue there sends a reset. */

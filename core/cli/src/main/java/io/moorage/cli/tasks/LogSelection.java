@@ -1,21 +1,25 @@
 package io.moorage.cli.tasks;
 
+import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.protocol.api.HistoryApi;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Chooses the tasks whose logs {@code moor logs} prints. */
 record LogSelection(MasterClient master, Workload target, Consumer<String> warnings) {
@@ -24,6 +28,9 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
 
     /** Returns the target's current tasks, and points to a recent failure of a service that they would hide. */
     List<Sandbox> current(Instant now) {
+        if (hasParts()) {
+            return ofParts(part -> part.current(now));
+        }
         var shown = target.sandboxes();
         if (target.replacesTasks()) {
             history().lastExit().stream()
@@ -43,6 +50,11 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
 
     /** Returns a service's last instance that ended, or the task before a given task or a job's current ones. */
     List<Sandbox> previous() {
+        if (hasParts()) {
+            return Optional.of(ofParts(LogSelection::previous))
+                    .filter(found -> !found.isEmpty())
+                    .orElseThrow(this::noPrevious);
+        }
         var history = history();
         List<TaskRun> found;
         if (target instanceof SingleTask) {
@@ -64,6 +76,34 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
         return found.stream().map(history::sandbox).toList();
     }
 
+    boolean hasParts() {
+        return !target.children().isEmpty();
+    }
+
+    /** Chooses for each part as if it were the target. A part that has no such log is left out. */
+    private List<Sandbox> ofParts(Function<LogSelection, List<Sandbox>> choice) {
+        var resolver = new WorkloadResolver(master);
+        var chosen = new ArrayList<Sandbox>();
+        for (var part : target.children()) {
+            if (chosen.size() >= Workload.LOG_TASKS_MAX) {
+                warnings.accept("Showing only the first %d tasks. Name a part, such as '%s', or use --grep."
+                        .formatted(chosen.size(), part));
+                break;
+            }
+            try {
+                chosen.addAll(choice.apply(new LogSelection(master, resolver.findOrPast(part), warnings)));
+            } catch (FailedException failed) {
+                if (failed.exitCode() != ExitCode.REFUSED || failed.denied()) {
+                    throw failed;
+                }
+                if (failed.why().equals(Workload.TOO_MANY_TASKS)) {
+                    warnings.accept(failed.what() + " " + failed.why());
+                }
+            }
+        }
+        return chosen;
+    }
+
     /** If an ID ends with an index and an attempt, only the attempts of that index count. */
     private Optional<TaskRun> before(TaskRun own) {
         var workload = own.workload();
@@ -83,7 +123,7 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
         var page = history.page();
         if (page.next().isPresent()) {
             warnings.accept("Showing only the latest %d tasks. List the others with 'moor ps --history %s'."
-                    .formatted(Workload.LOG_TASKS_MAX, target.id()));
+                    .formatted(Workload.LOG_TASKS_MAX, hasParts() ? target.label() : target.id()));
         }
         return page.tasks().stream()
                 .filter(run -> run.startedAt().isPresent()
@@ -96,6 +136,9 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
 
     PastTasks history() {
         var all = new PastTasks(master);
+        if (hasParts()) {
+            return all.ofOwner(target.label());
+        }
         return target instanceof SingleTask ? all.with("task", target.id()) : all.of(target.plugin(), target.id());
     }
 

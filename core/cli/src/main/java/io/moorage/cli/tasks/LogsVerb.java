@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "logs",
-        description = "Print the output of a task, all tasks of an app or batch job, or a cron job's latest run.")
+        description = "Print the output of a task, a workload, a cron job's latest run, or all parts of an application.")
 public final class LogsVerb extends AskingVerb {
     @Parameters(paramLabel = "ID", description = "ID of a workload or task, or KIND:ID")
     private String id = "";
@@ -131,9 +131,16 @@ public final class LogsVerb extends AskingVerb {
         var sandboxes =
                 previous ? selection.previous() : from.map(selection::since).orElseGet(() -> selection.current(now()));
         var printer = new LogPrinter(
-                this, terminal, sandboxes.size() > 1, workload.target().replacesTasks(), timestamps);
+                this,
+                terminal,
+                sandboxes.size() > 1 || selection.hasParts(),
+                workload.target().replacesTasks(),
+                timestamps);
         if (watch.isEmpty()) {
-            printInOrder(sandboxes, printer);
+            if (sandboxes.isEmpty() && selection.hasParts()) {
+                note("No part of '%s' has such output.".formatted(workload.target().label()));
+            }
+            printInOrder(sandboxes, printer, selection.hasParts());
             return ExitCode.OK;
         }
         var follower = new LogFollower(this, master, watch.get(), printer);
@@ -154,6 +161,8 @@ public final class LogsVerb extends AskingVerb {
             selection.previous().forEach(sandbox -> search.run(request.query("task", sandbox.taskId())));
         } else if (target instanceof SingleTask) {
             search.run(request.query("task", target.id()));
+        } else if (selection.hasParts()) {
+            search.run(request.query("owner", target.label()));
         } else {
             search.run(request.query("kind", target.plugin()).query("workload", target.id()));
         }
@@ -164,8 +173,8 @@ public final class LogsVerb extends AskingVerb {
         return ExitCode.REFUSED;
     }
 
-    /** Prints every readable log before it fails for the first unreadable one. */
-    private void printInOrder(List<Sandbox> sandboxes, LogPrinter printer) {
+    /** Prints every readable log before it fails for the first unreadable one. An old job's log may be gone, so among parts that is a warning. */
+    private void printInOrder(List<Sandbox> sandboxes, LogPrinter printer, boolean ofParts) {
         var failures = new ArrayList<FailedException>();
         for (var sandbox : sandboxes) {
             try {
@@ -174,7 +183,9 @@ public final class LogsVerb extends AskingVerb {
                 failures.add(failed);
             }
         }
-        if (!failures.isEmpty()) {
+        if (ofParts && failures.size() < sandboxes.size()) {
+            failures.forEach(failed -> warn(failed.what() + " " + failed.why()));
+        } else if (!failures.isEmpty()) {
             throw failures.getFirst();
         }
     }

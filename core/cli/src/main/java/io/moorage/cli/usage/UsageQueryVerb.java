@@ -16,7 +16,10 @@ public abstract class UsageQueryVerb extends AskingVerb {
     @Option(names = "--role", paramLabel = "ROLE", description = "only this role and its sub-roles")
     private String role = "";
 
-    @Option(names = "--workload", paramLabel = "ID", description = "only this workload, such as /shop/web")
+    @Option(
+            names = "--workload",
+            paramLabel = "ID",
+            description = "only this workload, such as /shop/web, or KIND:ID with its parts, such as application:shop")
     private String workload = "";
 
     @Option(names = "--limit", paramLabel = "N", description = "rows to show (default: ${DEFAULT-VALUE}, at most 500)")
@@ -36,7 +39,8 @@ public abstract class UsageQueryVerb extends AskingVerb {
 
     protected Answer request(MasterClient master, String route, Map<String, String> parameters) {
         var all = new TreeMap<>(parameters);
-        all.putAll(Map.of("role", role, "workload", workload, "limit", Integer.toString(limit)));
+        all.putAll(Map.of("role", role, "limit", Integer.toString(limit)));
+        all.put(workload.matches("[a-z][a-z0-9-]*:.+") ? "owner" : "workload", workload);
         var query = all.entrySet().stream()
                 .filter(parameter -> !parameter.getValue().isEmpty())
                 .map(parameter -> parameter.getKey() + "=" + MasterClient.query(parameter.getValue()))
@@ -45,7 +49,9 @@ public abstract class UsageQueryVerb extends AskingVerb {
         if (response.status() == 400) {
             throw FailedException.usage("Cannot read usage.", response.reason(), "See --help for the options.");
         }
-        return response.orFail("Cannot read usage.", "Check the cluster with 'moor doctor'.");
+        return response.orFail(
+                "Cannot read usage.",
+                response.notFound() ? "List the workloads with 'moor ps'." : "Check the cluster with 'moor doctor'.");
     }
 
     String role() {

@@ -56,13 +56,7 @@ public final class DescribeVerb extends AskingVerb {
             workload.get().describe(this);
             printFailure(workload.get());
             if (!json()) {
-                VolumeNotes.ofWorkload(
-                                this,
-                                master,
-                                workload.get().plugin(),
-                                workload.get().kind(),
-                                workload.get().id())
-                        .describe();
+                volumes(workload.get()).describe();
                 printDefinition(workload.get());
                 OversizedHint.ofWorkload(master, workload.get().id()).ifPresent(this::say);
             }
@@ -76,6 +70,12 @@ public final class DescribeVerb extends AskingVerb {
             VolumeNotes.ofAgent(this, master, agentId).describe();
         }
         return ExitCode.OK;
+    }
+
+    private VolumeNotes volumes(Workload workload) {
+        return workload.children().isEmpty()
+                ? VolumeNotes.ofWorkload(this, master(), workload.plugin(), workload.kind(), workload.id())
+                : VolumeNotes.ofChildren(this, master(), workload.children());
     }
 
     /** Prints the definition of a workload that is in the format {@code moorage: 1}. */

@@ -5,6 +5,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Since;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.cli.workload.kind.WorkloadReport;
 import io.moorage.protocol.api.HistoryApi;
 import io.moorage.protocol.json.RecordWriter;
 import java.util.ArrayList;
@@ -21,7 +22,10 @@ final class HistoryOptions {
     @Option(names = "--history", description = "list the tasks that have ended, the latest first")
     private boolean history;
 
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "with --history: only this workload, KIND:ID or task")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "only this workload or KIND:ID with its parts; with --history also a task")
     private Optional<String> id = Optional.empty();
 
     @Option(
@@ -47,13 +51,17 @@ final class HistoryOptions {
 
     /** Returns whether the history was requested, and rejects its flags otherwise. */
     boolean requested() {
-        if (!history && (failed || csv || Stream.of(id, since, role, limit).anyMatch(Optional::isPresent))) {
+        if (!history && (failed || csv || Stream.of(since, role, limit).anyMatch(Optional::isPresent))) {
             throw FailedException.usage(
                     "Cannot list the workloads.",
-                    "An ID, --since, --failed, --role, --limit and --csv need --history.",
+                    "--since, --failed, --role, --limit and --csv need --history.",
                     "Add --history, or use 'moor describe ID'.");
         }
         return history;
+    }
+
+    Optional<String> id() {
+        return id;
     }
 
     void print(AskingVerb verb, Optional<String> kind) {
@@ -97,11 +105,22 @@ final class HistoryOptions {
         }
     }
 
+    private static Optional<String> owner(AskingVerb verb, String text) {
+        var served = KindClient.all(verb.master(), loading -> {});
+        return new WorkloadResolver(verb.master())
+                .reports(served, text, unavailable -> {}).stream()
+                        .filter(report -> !report.children().isEmpty())
+                        .map(WorkloadReport::label)
+                        .findFirst();
+    }
+
     private PastTasks query(AskingVerb verb, Optional<String> kind) {
         var from = since.map(text -> Since.parse(text, verb.now()).toString());
         UnaryOperator<String> plugin = name -> KindClient.pluginOf(verb.master(), name);
         var all = new PastTasks(verb.master()).with("kind", kind.map(plugin).orElse(""));
-        return id.map(text -> all.ofWorkload(text, plugin).orElseGet(() -> all.with("task", text)))
+        return id.map(text -> all.ofWorkload(text, plugin)
+                        .or(() -> owner(verb, text).map(all::ofOwner))
+                        .orElseGet(() -> all.with("task", text)))
                 .orElse(all)
                 .with("since", from.orElse(""))
                 .with("role", role.orElse(""))

@@ -18,6 +18,7 @@ import io.moorage.cli.workload.kind.WorkloadReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -62,8 +63,16 @@ public final class PsVerb extends AskingVerb {
                     "Tasks have no kind.",
                     "List the tasks of a workload with 'moor describe ID'.");
         }
+        if (history.id().isPresent() && (tasks || kind.isPresent())) {
+            throw FailedException.usage(
+                    "Cannot combine an ID with --tasks or --kind.",
+                    "The ID selects one workload with its parts.",
+                    "List its tasks with 'moor describe ID'.");
+        }
         var master = master();
-        if (kind.isPresent()) {
+        if (history.id().isPresent()) {
+            withParts(master, history.id().get());
+        } else if (kind.isPresent()) {
             var workloads = KindClient.named(master, kind.get()).list();
             Listing.print(this, WorkloadReport.listings(workloads, now()), "No workloads of this kind exist.");
         } else if (tasks) {
@@ -72,6 +81,33 @@ public final class PsVerb extends AskingVerb {
             all(master);
         }
         return ExitCode.OK;
+    }
+
+    private void withParts(MasterClient master, String id) {
+        var found = new WorkloadResolver(master).find(id);
+        if (!(found instanceof WorkloadReport owner)) {
+            throw FailedException.usage(
+                    "Cannot list '%s'.".formatted(id),
+                    "It is a task, not a workload.",
+                    "Use 'moor describe %s'.".formatted(id));
+        }
+        var rows = owner.client().list().stream()
+                .filter(row -> row.id().equals(owner.id()))
+                .toList();
+        var listings = new ArrayList<>(WorkloadReport.listings(rows, now()));
+        // The common table lists the children itself.
+        if (rows.stream().anyMatch(row -> row.json().has("columns"))) {
+            var parts = new Table("PART", "STATE", "READY", "MESSAGE");
+            owner.json()
+                    .path("children")
+                    .forEach(child -> parts.row(
+                            child.path("kind").asText() + ":" + child.path("id").asText(),
+                            child.path("state").asText().toLowerCase(Locale.ROOT),
+                            child.path("ready").asInt() + "/" + child.path("desired").asInt(),
+                            child.path("message").asText()));
+            listings.add(new Listing("workloads", List.of(), parts));
+        }
+        Listing.print(this, listings, "It is not listed. Inspect it with 'moor describe %s'.".formatted(id));
     }
 
     private void all(MasterClient master) {

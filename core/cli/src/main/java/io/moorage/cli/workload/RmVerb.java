@@ -62,7 +62,9 @@ public final class RmVerb extends AskingVerb implements LossConfirmation.Flag {
                             && report.json().has("ownsVolumes"))
                     ? OwnVolumesPurge.ofWorkload(this, master(), workload.kind(), workload.id())
                     : OwnVolumesPurge.none(this, master());
-            var named = VolumeNotes.ofWorkload(this, master(), workload.plugin(), workload.kind(), workload.id());
+            var named = workload.children().isEmpty()
+                    ? VolumeNotes.ofWorkload(this, master(), workload.plugin(), workload.kind(), workload.id())
+                    : VolumeNotes.ofChildren(this, master(), workload.children());
             own.confirm(id);
             workload.remove(this, purge, detach, force);
             own.run();

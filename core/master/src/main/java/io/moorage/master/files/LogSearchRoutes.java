@@ -7,6 +7,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.link.ToMaster;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.PluginDeclarations;
+import io.moorage.master.parts.Parts;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
@@ -45,11 +46,13 @@ public final class LogSearchRoutes implements Feature {
 
     private final TaskFileSource files;
     private final TaskHistory history;
+    private final Parts.Source workloads;
     private final RequestThreads threads = new RequestThreads("log searches", SEARCHES_MAX);
 
-    public LogSearchRoutes(TaskFileSource files, TaskHistory history) {
+    public LogSearchRoutes(TaskFileSource files, TaskHistory history, Parts.Source workloads) {
         this.files = files;
         this.history = history;
+        this.workloads = workloads;
     }
 
     @Override
@@ -95,7 +98,8 @@ public final class LogSearchRoutes implements Feature {
                 true,
                 since,
                 plugins.withSteps(),
-                plugins.runsOf(text(call, "kind")));
+                plugins::runsOf,
+                workloads.parts(call.caller(), call.query(Parts.PARAMETER)));
         try {
             return history.latest(filter, TASKS_MAX + 1);
         } catch (IOException e) {

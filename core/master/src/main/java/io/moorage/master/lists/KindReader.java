@@ -70,13 +70,26 @@ record KindReader(String kind, PluginTraits traits, Function<Request, Response> 
                 .findFirst();
     }
 
+    /** Reads the report on one workload. */
+    Optional<JsonNode> report(String id) throws IOException {
+        var response = send("/" + id, Map.of());
+        return response.status() == 404 ? Optional.empty() : Optional.of(json(response));
+    }
+
     private void addRows(JsonNode body, Consumer<WorkloadRow> rows) {
         body.path("workloads").forEach(json -> rows.accept(WorkloadRow.read(kind, traits, json)));
     }
 
     private JsonNode get(Map<String, List<String>> query) throws IOException {
-        var response = plugin.apply(
-                new Request("GET", SchedulerDescription.WORKLOADS_PATH + "/" + kind, query, Map.of(), Blob.EMPTY));
+        return json(send("", query));
+    }
+
+    private Response send(String rest, Map<String, List<String>> query) {
+        return plugin.apply(new Request(
+                "GET", SchedulerDescription.WORKLOADS_PATH + "/" + kind + rest, query, Map.of(), Blob.EMPTY));
+    }
+
+    private static JsonNode json(Response response) throws IOException {
         if (response.status() == 200
                 && JsonText.parseBytes(response.body().toBytes()) instanceof Parsed.Document(var json)) {
             return json;

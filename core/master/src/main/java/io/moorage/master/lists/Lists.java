@@ -13,12 +13,14 @@ import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.ProxyPolls;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.parts.Parts;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.volumes.named.VolumeViews;
 import io.moorage.protocol.api.MembershipApi;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,13 +154,19 @@ public final class Lists {
     }
 
     public Future<ObjectNode> changes(Read read) {
-        var query = ChangeRow.LIST.parse(read.parameters);
+        var parameters = new HashMap<>(read.parameters);
+        var owner = Optional.ofNullable(parameters.remove(Parts.PARAMETER)).map(List::getLast);
+        var query = ChangeRow.LIST.parse(parameters);
         var workloads = readWorkloads(read);
         return tasks.get()
-                .compose(all -> render(
-                        workloads,
-                        found -> query.page(
-                                ChangeRow.all(read.viewer, sources.changes, all, found.rows()), ChangeRow::toJson)));
+                .compose(all -> render(workloads, found -> {
+                    var rows = ChangeRow.all(read.viewer, sources.changes, all, found.rows());
+                    sources.workloads.parts(read.caller, owner).ifPresent(parts -> {
+                        var plugins = sources.workloads.pluginsByKind();
+                        rows.removeIf(row -> !parts.contains(plugins.getOrDefault(row.kind(), ""), row.workload()));
+                    });
+                    return query.page(rows, ChangeRow::toJson);
+                }));
     }
 
     public Future<ObjectNode> summary(Read read) {

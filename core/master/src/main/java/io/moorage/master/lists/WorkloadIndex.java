@@ -1,6 +1,8 @@
 package io.moorage.master.lists;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.PluginId;
+import io.moorage.api.Role;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;
@@ -8,9 +10,12 @@ import io.moorage.api.tenancy.Requester;
 import io.moorage.link.PluginTraits;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
+import io.moorage.master.parts.Parts;
 import io.moorage.master.plugins.PluginHost;
+import io.moorage.master.server.HttpException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,17 +24,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The workloads of all plugins. They are read on demand, shared by all callers and filtered for each. Thread-safe. */
-public final class WorkloadIndex {
+public final class WorkloadIndex implements Parts.Source {
     private static final Logger LOG = LoggerFactory.getLogger(WorkloadIndex.class);
     private static final Duration LIFETIME_PER_ROW = Duration.ofSeconds(2).dividedBy(5_000);
     private static final long WAIT_SECONDS = 3;
@@ -116,6 +123,51 @@ public final class WorkloadIndex {
                         .read(id)
                         .filter(row -> authority.requester(caller).owns(row.role())),
                 false);
+    }
+
+    @Override
+    public Parts parts(Caller caller, String owner) {
+        var name = owner.split(":/?", 2);
+        if (name.length < 2 || name[1].isEmpty()) {
+            throw new IllegalArgumentException("'owner' must be KIND:ID; got '%.200s'.".formatted(owner));
+        }
+        var report = report(caller, name[0], name[1])
+                .orElseThrow(() -> new HttpException(
+                        404, "No workload of kind '%.200s' has the ID '%.200s'.".formatted(name[0], name[1])));
+        var pluginIds = pluginsByKind();
+        return new Parts(withChildren(report)
+                .map(part -> new Parts.Part(
+                        pluginIds.getOrDefault(part.path("kind").asText(), ""),
+                        part.path("id").asText()))
+                .collect(Collectors.toSet()));
+    }
+
+    private Optional<JsonNode> report(Caller caller, String kind, String id) {
+        if (kinds(caller).noneMatch(kind::equals)) {
+            return Optional.empty();
+        }
+        try {
+            return reader(kind).report(id).filter(report -> authority
+                    .requester(caller)
+                    .owns(new Role(report.path("role").asText(Role.DEFAULT.value()))));
+        } catch (IOException | CompletionException e) {
+            throw new HttpException(
+                    503, "Cannot find the parts of '%.200s': its plugin is not responding. Retry later.".formatted(id));
+        }
+    }
+
+    private static Stream<JsonNode> withChildren(JsonNode workload) {
+        return Stream.concat(
+                Stream.of(workload), workload.path("children").valueStream().flatMap(WorkloadIndex::withChildren));
+    }
+
+    /** Returns the ID of the plugin that serves each kind. */
+    Map<String, String> pluginsByKind() {
+        var found = new TreeMap<String, String>();
+        plugins.listings().forEach(plugin -> plugin.description().kinds().stream()
+                .filter(kind -> serves(plugin.id(), kind))
+                .forEach(kind -> found.put(kind, plugin.id().value())));
+        return found;
     }
 
     private Stream<String> kinds(Caller caller) {

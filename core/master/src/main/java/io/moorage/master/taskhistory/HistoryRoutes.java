@@ -3,6 +3,7 @@ package io.moorage.master.taskhistory;
 import io.moorage.api.Role;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.identity.PluginDeclarations;
+import io.moorage.master.parts.Parts;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Csv;
 import io.moorage.master.server.Feature;
@@ -43,9 +44,11 @@ public final class HistoryRoutes implements Feature {
             .column("archive", "/archive");
 
     private final TaskHistory history;
+    private final Parts.Source workloads;
 
-    public HistoryRoutes(TaskHistory history) {
+    public HistoryRoutes(TaskHistory history, Parts.Source workloads) {
         this.history = history;
+        this.workloads = workloads;
     }
 
     @Override
@@ -83,7 +86,8 @@ public final class HistoryRoutes implements Feature {
                 flag(call, "running"),
                 since(call),
                 plugins.withSteps(),
-                plugins.runsOf(text(call, "kind")));
+                plugins::runsOf,
+                workloads.parts(call.caller(), call.query(Parts.PARAMETER)));
         int limit = limit(call);
         var page = read(db -> new HistoryReader(db).tasks(filter, limit, text(call, "cursor")));
         return new TaskRunPage(

@@ -1,5 +1,6 @@
 package io.moorage.master.taskhistory;
 
+import io.moorage.master.parts.Parts;
 import io.moorage.master.usage.UsageKey;
 import io.moorage.master.usage.UsageOwner;
 import java.time.Instant;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -17,7 +19,8 @@ import java.util.regex.Pattern;
  * @param owners selects by the role and the framework's user
  * @param running whether to include tasks that have not ended
  * @param withSteps the kinds whose workloads include their steps
- * @param runsIn the kind of the workloads that are included as runs, named {@code ID-TAG}
+ * @param runsIn returns, for the kind of a workload, that of the workloads which are included as its runs, named {@code ID-TAG}
+ * @param parts the workloads that the parameter {@code owner} selects
  */
 public record TaskFilter(
         Optional<String> workload,
@@ -28,7 +31,8 @@ public record TaskFilter(
         boolean running,
         Optional<Instant> since,
         Set<String> withSteps,
-        Optional<String> runsIn) {
+        UnaryOperator<Optional<String>> runsIn,
+        Optional<Parts> parts) {
     /** The short form of {@code APP.instance-UUID.CONTAINER.NUMBER} is {@code APP.UUID}, with a cut UUID, and for pods the container. */
     private static final Pattern SHORT_FORM = Pattern.compile("(.+)\\.([0-9a-f][-0-9a-f]*)");
 
@@ -44,7 +48,7 @@ public record TaskFilter(
             boolean running,
             Optional<Instant> since,
             Set<String> withSteps) {
-        this(workload, task, kind, owners, failed, running, since, withSteps, Optional.empty());
+        this(workload, task, kind, owners, failed, running, since, withSteps, any -> Optional.empty(), Optional.empty());
     }
 
     /** Returns the SQL condition without that on owners, and adds its values. */
@@ -53,25 +57,10 @@ public record TaskFilter(
         // A unary plus keeps SQLite from preferring the index of that column.
         var ended = task.isPresent() ? "+ended" : "ended";
         task.ifPresent(id -> all.add(taskCondition(id, values)));
-        var own = new ArrayList<String>();
-        workload.map(TaskFilter::withoutSlash).ifPresent(id -> {
-            var family = UsageKey.workflowOf(id);
-            var kinds = family.equals(id) ? withSteps : Set.<String>of();
-            own.add("family = ? AND (workload = ?" + " OR kind = ?".repeat(kinds.size()) + ")");
-            values.addAll(List.of(family, id));
-            values.addAll(kinds);
-        });
-        kind.ifPresent(id -> {
-            own.add("kind = ?");
-            values.add(id);
-        });
-        if (runsIn.isPresent() && workload.filter(id -> !id.startsWith("/")).isPresent()) {
-            all.add("(" + String.join(" AND ", own) + " OR family GLOB ? AND kind = ?)");
-            values.add(workload.orElseThrow().replaceAll("[*?\\[]", "[$0]") + "-" + "[0-9a-f]".repeat(8));
-            values.add(runsIn.get());
-        } else {
-            all.addAll(own);
+        if (workload.isPresent() || kind.isPresent()) {
+            all.add(workloadCondition(workload, kind, values));
         }
+        parts.ifPresent(selected -> all.add(anyOf(List.copyOf(selected.all()), values)));
         if (failed) {
             all.add("failed");
         }
@@ -83,6 +72,41 @@ public record TaskFilter(
             values.add(at.toEpochMilli());
         });
         return String.join(" AND ", all);
+    }
+
+    /** Nests by halves, because SQLite limits the depth of an expression. */
+    private String anyOf(List<Parts.Part> some, List<Object> values) {
+        int half = some.size() / 2;
+        return half == 0
+                ? workloadCondition(
+                        Optional.of(some.getFirst().id()),
+                        Optional.of(some.getFirst().plugin()),
+                        values)
+                : "(%s OR %s)"
+                        .formatted(
+                                anyOf(some.subList(0, half), values), anyOf(some.subList(half, some.size()), values));
+    }
+
+    private String workloadCondition(Optional<String> workloadId, Optional<String> plugin, List<Object> values) {
+        var own = new ArrayList<String>();
+        workloadId.map(TaskFilter::withoutSlash).ifPresent(id -> {
+            var family = UsageKey.workflowOf(id);
+            var kinds = family.equals(id) ? withSteps : Set.<String>of();
+            own.add("family = ? AND (workload = ?" + " OR kind = ?".repeat(kinds.size()) + ")");
+            values.addAll(List.of(family, id));
+            values.addAll(kinds);
+        });
+        plugin.ifPresent(id -> {
+            own.add("kind = ?");
+            values.add(id);
+        });
+        var runs = runsIn.apply(plugin);
+        if (runs.isEmpty() || workloadId.filter(id -> !id.startsWith("/")).isEmpty()) {
+            return "(" + String.join(" AND ", own) + ")";
+        }
+        values.add(workloadId.orElseThrow().replaceAll("[*?\\[]", "[$0]") + "-" + "[0-9a-f]".repeat(8));
+        values.add(runs.get());
+        return "(" + String.join(" AND ", own) + " OR family GLOB ? AND kind = ?)";
     }
 
     /** Services are found with and without the slash that starts their IDs. */

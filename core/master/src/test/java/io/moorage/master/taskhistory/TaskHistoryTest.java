@@ -28,6 +28,7 @@ import io.moorage.engine.scene.NewTask;
 import io.moorage.engine.scene.Scene;
 import io.moorage.link.ToMaster;
 import io.moorage.master.history.Chronicle;
+import io.moorage.master.parts.Parts;
 import io.moorage.master.usage.UsageOwner;
 import io.moorage.protocol.api.HistoryApi;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
@@ -306,9 +307,28 @@ class TaskHistoryTest {
                 .containsExactlyInAnyOrder("nightly-0123abcd", "nightly-0123abcd--step");
     }
 
+    @Test
+    void shouldSelectThePartsOfAnOwnerWithTheirRuns() throws IOException {
+        for (var name : List.of("nightly-0123abcd", "migrate", "migrate-staging", "other")) {
+            report(launch(name, info -> info.name(name)), TASK_FINISHED);
+        }
+        var parts = new Parts(Set.of(
+                new Parts.Part("cron", "nightly"),
+                new Parts.Part("batch", "migrate"),
+                new Parts.Part("services", "/other")));
+
+        assertThat(withRuns(Optional.empty(), Optional.empty(), Optional.of(parts)))
+                .containsExactlyInAnyOrder("nightly-0123abcd", "migrate");
+    }
+
     private List<String> withRuns(Optional<String> kind) throws IOException {
+        return withRuns(Optional.of("nightly"), kind, Optional.empty());
+    }
+
+    private List<String> withRuns(Optional<String> workload, Optional<String> kind, Optional<Parts> parts)
+            throws IOException {
         var filter = new TaskFilter(
-                Optional.of("nightly"),
+                workload,
                 Optional.empty(),
                 kind,
                 owner -> true,
@@ -316,7 +336,8 @@ class TaskHistoryTest {
                 false,
                 Optional.empty(),
                 Set.of(),
-                Optional.of("batch"));
+                any -> Optional.of("batch"),
+                parts);
         return list(filter).stream().map(TaskRun::id).toList();
     }
 

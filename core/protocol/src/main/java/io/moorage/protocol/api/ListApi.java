@@ -20,6 +20,8 @@ public final class ListApi {
             .with("minimum", 0)
             .with("maximum", 500)
             .with("default", 50);
+    static final Parameter OWNER =
+            Parameter.text("owner", "KIND:ID. Only this workload and its children, such as an application's parts.");
     static final Parameter[] PAGING = {SEARCH, STATUS, SORT, OFFSET, LIMIT};
 
     public static final Operation<Empty, Void> PAGE_WORKLOADS = Operation.get(
@@ -88,7 +90,8 @@ public final class ListApi {
                     Parameter.text("type", "Types, separated by commas."),
                     Parameter.text("agent", "An agent ID."),
                     Parameter.text("kind", "Workload kinds, separated by commas."),
-                    Parameter.text("workload", "A workload ID."))
+                    Parameter.text("workload", "A workload ID."),
+                    OWNER)
             .returns(schema("ChangePage"));
 
     public static final Operation<Empty, Void> GET_SUMMARY = Operation.get(

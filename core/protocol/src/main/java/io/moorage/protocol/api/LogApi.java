@@ -25,7 +25,8 @@ public final class LogApi {
                     Parameter.flag("ignoreCase", ""),
                     Parameter.text(
                             "workload",
-                            "A workload ID. Without it or `task`, all tasks that the caller may see are searched."),
+                            "A workload ID. Without it, `owner` or `task`, all tasks that the caller may see are searched."),
+                    ListApi.OWNER,
                     Parameter.text("kind", "The ID of a scheduler plugin, or `mesos` for external frameworks."),
                     Parameter.text("task", "A task ID, its short form, or the start of either."),
                     Parameter.text("stream", "Both by default.").oneOf("stdout", "stderr"),

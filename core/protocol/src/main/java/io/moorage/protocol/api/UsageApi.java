@@ -31,6 +31,7 @@ public final class UsageApi {
                     ROLE,
                     KIND,
                     WORKLOAD,
+                    ListApi.OWNER,
                     ListApi.SEARCH,
                     ListApi.OFFSET,
                     ListApi.LIMIT,
@@ -50,6 +51,7 @@ public final class UsageApi {
                     ROLE,
                     KIND,
                     WORKLOAD,
+                    ListApi.OWNER,
                     ListApi.SEARCH,
                     ListApi.OFFSET,
                     ListApi.LIMIT,
@@ -78,6 +80,7 @@ public final class UsageApi {
                     ROLE,
                     KIND,
                     WORKLOAD,
+                    ListApi.OWNER,
                     Parameter.text(
                             "agent", "An agent ID, instead of the other filters. Needs permission to view all tasks."))
             .returns(200, "The usage that the caller may see.", schema("UsageSeries"));
@@ -91,6 +94,7 @@ public final class UsageApi {
                     ROLE,
                     KIND,
                     WORKLOAD,
+                    ListApi.OWNER,
                     PRICES,
                     FORMAT,
                     ListApi.SEARCH,
@@ -114,6 +118,7 @@ public final class UsageApi {
                     ROLE,
                     KIND,
                     WORKLOAD,
+                    ListApi.OWNER,
                     PRICES,
                     FORMAT,
                     ListApi.SEARCH,

@@ -443,11 +443,13 @@ components:
         formats: {type: array, items: {type: string}, description: The values of `kind` in the definitions that it reads.}
         title: {type: string}
         description: {type: string}
-        purpose: {type: string, enum: [SERVING, SCHEDULED, FINITE, OTHER, INFRASTRUCTURE]}
+        purpose: {type: string, enum: [COMPOSITE, SERVING, SCHEDULED, FINITE, OTHER, INFRASTRUCTURE]}
         address: {type: string}
         noun: {type: string}
         columns: {type: array, items: {type: object, required: [key, title], properties: {key: {type: string}, title: {type: string}}}}
         sort: {type: string}
+        list: {$ref: '#/components/schemas/PageTable'}
+        archives: {type: boolean}
         rowButton: {$ref: '#/components/schemas/PageButton'}
         tables: {type: array, items: {$ref: '#/components/schemas/PageTable'}}
         examples:
@@ -555,7 +557,7 @@ components:
         type: object
         required: [type, text]
         properties:
-          type: {type: string, enum: [text, detail, status, time, date, duration, break, link, workload, agent, task, logs, kill, button, edit, copy, progress]}
+          type: {type: string, enum: [text, detail, status, time, date, duration, break, link, workload, agent, task, logs, kill, button, changes, edit, copy, progress]}
           text: {type: string}
           url: {type: string}
           kind: {type: string}
@@ -581,7 +583,12 @@ components:
           items:
             type: object
             required: [argument, label, type]
-            properties: {argument: {type: string}, label: {type: string}, type: {type: string, enum: [TEXT, DATE, PAIRS]}, default: {type: string}}
+            properties:
+              argument: {type: string}
+              label: {type: string}
+              type: {type: string, enum: [TEXT, DATE, PAIRS, CHOICE]}
+              default: {type: string}
+              options: {type: array, items: {type: object, required: [value, text], properties: {value: {type: string}, text: {type: string}}}}
     WorkloadChild:
       type: object
       required: [kind, id, state, message, ready, desired]
@@ -592,6 +599,7 @@ components:
         message: {type: string}
         ready: {type: integer}
         desired: {type: integer}
+        children: {type: array, items: {type: object}, description: 'Its own children, in the same form.'}
     WorkloadDefinition:
       description: The other fields depend on the kind.
       type: object

@@ -193,13 +193,14 @@ public final class Workload {
      */
     @Experimental(since = "0.6")
     public Workload child(String kind, String id, String component, JsonNode report) {
-        add("children")
+        var entry = add("children")
                 .put("kind", kind)
                 .put("id", report.path("id").asText(id))
                 .put("state", report.path("state").asText(State.WAITING.name()))
                 .put("message", report.path("message").asText())
                 .put("ready", report.path("ready").asLong())
                 .put("desired", report.path("desired").asLong());
+        report.optional("children").ifPresent(nested -> entry.set("children", nested));
         for (var task : report.path("tasks")) {
             task(
                     component,

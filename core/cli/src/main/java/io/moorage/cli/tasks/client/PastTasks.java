@@ -44,6 +44,11 @@ public final class PastTasks {
         return with("kind", kind).with("workload", workload);
     }
 
+    /** Returns the query for {@code KIND:ID} and its children. */
+    public PastTasks ofOwner(String owner) {
+        return with("owner", owner);
+    }
+
     /** Returns the query for a workload's {@code ID} or {@code KIND:ID}, if the history has tasks of it. */
     public Optional<PastTasks> ofWorkload(String text, UnaryOperator<String> pluginOfKind) {
         int colon = text.indexOf(':');

@@ -52,6 +52,20 @@ public record VolumeNotes(Verb verb, List<NamedVolumeRow> volumes, Predicate<Vol
                 .about(same);
     }
 
+    /** Reads the volumes that the children of a workload mount or have mounted. Each is named {@code KIND:ID}. */
+    public static VolumeNotes ofChildren(Verb verb, MasterClient master, List<String> children) {
+        var ids = children.stream()
+                .map(child -> rooted(child.substring(child.indexOf(':') + 1)))
+                .collect(Collectors.toSet());
+        Predicate<VolumeUser> member = user -> ids.contains(rooted(user.id()));
+        return read(
+                        verb,
+                        master,
+                        Map.of(),
+                        volume -> volume.currentAndFormerWorkloads().anyMatch(member))
+                .about(member);
+    }
+
     public static VolumeNotes ofGroup(Verb verb, MasterClient master, String id) {
         var prefix = ("/" + id + "/").replaceAll("/+", "/");
         Predicate<VolumeUser> member = user -> rooted(user.id()).startsWith(prefix);

@@ -15,6 +15,8 @@ public interface Workload {
     /** Following a task takes a connection and a thread. */
     int LOG_TASKS_MAX = 50;
 
+    String TOO_MANY_TASKS = "It has more than %d tasks; specify one of them.".formatted(LOG_TASKS_MAX);
+
     String kind();
 
     /** Returns the ID of the plugin that runs it, under which the task history lists it. */
@@ -40,6 +42,11 @@ public interface Workload {
     /** Returns whether its tasks are meant to keep running, and are replaced by versions. */
     default boolean replacesTasks() {
         return false;
+    }
+
+    /** Returns {@code KIND:ID} of each workload that it owns. */
+    default List<String> children() {
+        return List.of();
     }
 
     /** Returns false for a workload that is known only from the task history. */

@@ -96,6 +96,13 @@ public final class WorkloadReport implements Workload {
         return table;
     }
 
+    @Override
+    public List<String> children() {
+        return list("children").stream()
+                .map(child -> child.path("kind").asText() + ":" + child.path("id").asText())
+                .toList();
+    }
+
     /** Returns whether it is work that ends. */
     public boolean isFinite() {
         return json.path("lifetime").asText().equals("finite");
@@ -213,9 +220,7 @@ public final class WorkloadReport implements Workload {
         if ((tasks.isEmpty() && !isFinite()) || tasks.size() > LOG_TASKS_MAX) {
             throw FailedException.refused(
                     "Cannot show the logs of '%s'.".formatted(label()),
-                    tasks.isEmpty()
-                            ? "It has no tasks."
-                            : "It has more than %d tasks; specify one of them.".formatted(LOG_TASKS_MAX),
+                    tasks.isEmpty() ? "It has no tasks." : TOO_MANY_TASKS,
                     "Inspect it with 'moor describe %s'.".formatted(label()));
         }
         return tasks;

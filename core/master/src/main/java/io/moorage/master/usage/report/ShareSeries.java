@@ -49,7 +49,8 @@ final class ShareSeries {
         this.sight = sight;
         this.excluded = excluded;
         range = TimeRange.of(parameters, now);
-        filter = new UsageFilter(parameters.take("role").map(Role::new), Optional.empty(), Optional.empty(), Set.of());
+        filter = new UsageFilter(
+                parameters.take("role").map(Role::new), Optional.empty(), Optional.empty(), Optional.empty(), Set.of());
         if (!parameters.unread().isEmpty()) {
             throw new IllegalArgumentException("The history of shares takes only 'from', 'to' and 'role'.");
         }

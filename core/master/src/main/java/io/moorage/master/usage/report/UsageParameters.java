@@ -1,5 +1,6 @@
 package io.moorage.master.usage.report;
 
+import io.moorage.master.parts.Parts;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,10 +12,17 @@ import java.util.TreeMap;
 public final class UsageParameters {
     private final Map<String, List<String>> unread;
     private final Set<String> withSteps;
+    private final Optional<Parts> parts;
 
     /** @param withSteps the kinds whose workloads include their steps */
     public UsageParameters(Map<String, List<String>> parameters, Set<String> withSteps) {
+        this(parameters, withSteps, Optional.empty());
+    }
+
+    /** @param parts the workloads that the parameter {@code owner} selects */
+    UsageParameters(Map<String, List<String>> parameters, Set<String> withSteps, Optional<Parts> parts) {
         this.withSteps = withSteps;
+        this.parts = parts;
         unread = new TreeMap<>(parameters);
     }
 
@@ -38,6 +46,10 @@ public final class UsageParameters {
 
     Map<String, List<String>> unread() {
         return unread;
+    }
+
+    Optional<Parts> takeParts() {
+        return take(Parts.PARAMETER).flatMap(owner -> parts);
     }
 
     Set<String> withSteps() {

@@ -1,7 +1,9 @@
 package io.moorage.master.usage.report;
 
 import io.moorage.engine.state.Sight;
+import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.PluginDeclarations;
+import io.moorage.master.parts.Parts;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.MasterContext;
@@ -13,10 +15,14 @@ import io.moorage.protocol.api.SharingApi;
 import io.moorage.protocol.api.TaskApi;
 import io.moorage.protocol.api.UsageApi;
 import io.moorage.protocol.json.RecordWriter;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -29,6 +35,7 @@ public final class UsageReportRoutes implements Feature {
     private final EvictionLog evictions;
     private final UsageStore store;
     private final UsageReports reports;
+    private final Parts.Source workloads;
     private final Set<String> excluded;
     /** Its own threads, so that long reports delay no other request. */
     private final WorkerExecutor workers;
@@ -38,30 +45,36 @@ public final class UsageReportRoutes implements Feature {
     }
 
     public UsageReportRoutes(
-            MasterContext master, UsageTable table, EvictionLog evictions, UsageStore store, UsageReports reports) {
+            MasterContext master,
+            UsageTable table,
+            EvictionLog evictions,
+            UsageStore store,
+            UsageReports reports,
+            Parts.Source workloads) {
         excluded = master.loop().config().allocation().fairShareExcluded();
         this.master = master;
         this.table = table;
         this.evictions = evictions;
         this.store = store;
         this.reports = reports;
+        this.workloads = workloads;
         workers = master.vertx().createSharedWorkerExecutor("usage-query", THREADS);
     }
 
     @Override
     public void mount(Routes routes) {
-        routes.add(UsageApi.LIST_CURRENT_USAGE, this::top);
-        routes.add(UsageApi.LIST_EVICTIONS, this::evictions);
-        routes.add(UsageApi.GET_SAVINGS, this::savings);
-        routes.add(UsageApi.GET_USAGE_SERIES, this::series);
-        routes.add(SharingApi.GET_SHARE_HISTORY, this::shares);
-        routes.add(UsageApi.GET_USAGE_REPORT, context -> report(context, reports::hours));
-        routes.add(UsageApi.LIST_OVERSIZED_REQUESTS, context -> report(context, reports::oversized));
+        routes.add(UsageApi.LIST_CURRENT_USAGE, withParameters(this::top));
+        routes.add(UsageApi.LIST_EVICTIONS, withParameters(this::evictions));
+        routes.add(UsageApi.GET_SAVINGS, withParameters(this::savings));
+        routes.add(UsageApi.GET_USAGE_SERIES, withParameters(this::series));
+        routes.add(SharingApi.GET_SHARE_HISTORY, withParameters(this::shares));
+        routes.add(UsageApi.GET_USAGE_REPORT, withParameters((context, read) -> report(context, read, reports::hours)));
+        routes.add(UsageApi.LIST_OVERSIZED_REQUESTS, withParameters((context, read) -> report(context, read, reports::oversized)));
         routes.read(TaskApi.LIST_TASK_USAGE, new UsageRoute(table)::read);
     }
 
-    private void top(RoutingContext context) {
-        var current = new CurrentUsage(parameters(context));
+    private void top(RoutingContext context, UsageParameters parameters) {
+        var current = new CurrentUsage(parameters);
         var published = master.visible().unfiltered(context);
         var sight = master.visible().sight(context);
         respond(
@@ -70,20 +83,19 @@ public final class UsageReportRoutes implements Feature {
                 () -> current.read(published.seenBy(sight).state(), table, evictions, sight, Instant.now()));
     }
 
-    private void evictions(RoutingContext context) {
-        var request = new RecentEvictions(parameters(context));
+    private void evictions(RoutingContext context, UsageParameters parameters) {
+        var request = new RecentEvictions(parameters);
         var sight = master.visible().sight(context);
         respond(context, Answers.JSON, () -> request.read(evictions, sight));
     }
 
-    private void savings(RoutingContext context) {
-        var parameters = parameters(context);
+    private void savings(RoutingContext context, UsageParameters parameters) {
         var sight = master.visible().sight(context);
         respond(context, Answers.JSON, () -> reports.savings(parameters, evictions, sight, Instant.now()));
     }
 
-    private void series(RoutingContext context) {
-        var series = new UsageSeries(parameters(context), master.visible().sight(context), Instant.now());
+    private void series(RoutingContext context, UsageParameters parameters) {
+        var series = new UsageSeries(parameters, master.visible().sight(context), Instant.now());
         if (series.permitted()) {
             respond(context, Answers.JSON, () -> series.read(store));
         } else {
@@ -91,13 +103,12 @@ public final class UsageReportRoutes implements Feature {
         }
     }
 
-    private void shares(RoutingContext context) {
-        var series = new ShareSeries(parameters(context), master.visible().sight(context), excluded, Instant.now());
+    private void shares(RoutingContext context, UsageParameters parameters) {
+        var series = new ShareSeries(parameters, master.visible().sight(context), excluded, Instant.now());
         respond(context, Answers.JSON, () -> RecordWriter.write(series.read(store)));
     }
 
-    private void report(RoutingContext context, ReportQuery query) {
-        var parameters = parameters(context);
+    private void report(RoutingContext context, UsageParameters parameters, ReportQuery query) {
         var sight = master.visible().sight(context);
         boolean csv = parameters.choice("format", "json", "csv").equals("csv");
         respond(context, csv ? "text/csv; charset=utf-8" : Answers.JSON, () -> {
@@ -115,11 +126,29 @@ public final class UsageReportRoutes implements Feature {
                 .onFailure(context::fail);
     }
 
-    private UsageParameters parameters(RoutingContext context) {
+    /** Asks the plugins first if the request names an owner. */
+    private Handler<RoutingContext> withParameters(BiConsumer<RoutingContext, UsageParameters> route) {
+        return context -> {
+            var owner = Optional.ofNullable(context.queryParams().get(Parts.PARAMETER));
+            var caller = Caller.of(context);
+            Future<Optional<Parts>> parts = owner.isEmpty()
+                    ? Future.succeededFuture(Optional.empty())
+                    : master.vertx().executeBlocking(() -> workloads.parts(caller, owner), false);
+            parts.andThen(found -> {
+                        if (found.succeeded()) {
+                            route.accept(context, parameters(context, found.result()));
+                        }
+                    })
+                    .onFailure(context::fail);
+        };
+    }
+
+    private UsageParameters parameters(RoutingContext context, Optional<Parts> parts) {
         var query = context.queryParams();
         return new UsageParameters(
                 query.names().stream().collect(Collectors.toMap(name -> name, query::getAll)),
                 PluginDeclarations.of(master.loop().published().state().decided())
-                        .withSteps());
+                        .withSteps(),
+                parts);
     }
 }

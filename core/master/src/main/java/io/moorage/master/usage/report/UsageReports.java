@@ -83,7 +83,7 @@ public final class UsageReports {
     public ObjectNode savings(UsageParameters parameters, EvictionLog log, Sight sight, Instant now) {
         var request = request(parameters, sight, now);
         if (!request.filter().fitsSummary()) {
-            throw new IllegalArgumentException("Savings compare roles, so they take no 'kind' or 'workload'.");
+            throw new IllegalArgumentException("Savings compare roles, so they take no 'owner', 'kind' or 'workload'.");
         }
         var query = Savings.LISTING.parse(parameters.unread());
         var range = request.range();

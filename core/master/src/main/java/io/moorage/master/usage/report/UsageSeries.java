@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -37,7 +38,7 @@ public final class UsageSeries {
                 || (agent.isPresent() && filtered())
                 || (filter.kind().isPresent() && filter.workload().isEmpty())) {
             throw new IllegalArgumentException(
-                    "A series takes 'from', 'to', and either 'agent' or any of 'role' and 'workload'. 'kind' needs 'workload'.");
+                    "A series takes 'from', 'to', and either 'agent' or any of 'role', 'owner' and 'workload'. 'kind' needs 'workload'.");
         }
     }
 
@@ -82,12 +83,14 @@ public final class UsageSeries {
         var section = agent.map(BlockSection::ofAgent)
                 .or(() -> filter.workload().map(BlockSection::ofWorkload))
                 .orElse(BlockSection.SUMMARY);
+        Predicate<String> sections =
+                filter.parts().isPresent() ? name -> name.startsWith(BlockSection.WORKLOADS) : section::equals;
         var byStep = blocks.stream().collect(Collectors.groupingBy(block -> step.start(block.from())));
         var points = new ArrayList<Point>();
         for (long time = step.start(blocks.getFirst().from());
                 time < blocks.getLast().to();
                 time += step.millis()) {
-            var sum = store.sum(byStep.getOrDefault(time, List.of()), section::equals);
+            var sum = store.sum(byStep.getOrDefault(time, List.of()), sections);
             var agents = sum.sums().agents().getOrDefault(agent.orElse(""), AgentUsage.NONE);
             var usage = agent.isPresent()
                     ? agents.usage()
