@@ -8,7 +8,7 @@ const STATUSES: [Tone, string[]][] = [
   ['bad', ['failed', 'failure', 'failing', 'error', 'lost', 'dropped', 'gone', 'unreachable', 'unhealthy', 'disconnected', 'crashing', 'stuck', 'critical']],
   ['warn', ['waiting', 'queued', 'delayed', 'degraded', 'paused', 'draining', 'maintenance', 'killing', 'restarting', 'unschedulable', 'limited', 'warning']],
   ['good', ['asleep']],
-  ['warn', ['awaiting promotion', 'rolling back', 'old']],
+  ['warn', ['awaiting promotion', 'rolling back', 'rolled back', 'old']],
   ['info', ['in progress', 'staging', 'starting', 'deploying', 'scaling', 'updating', 'loading', 'live', 'removing', 'stopping', 'terminating', 'moving', 'restoring']],
 ];
 

@@ -8,12 +8,12 @@ import { href, setQuery, useRoute } from '../shell/router';
 import { PERIODS } from '../tasks/history';
 import { NO_TIME, formatLineTime, hasTimes } from './times';
 
-/** The tab of a workload's page. The history names the kind by the ID of its plugin. */
-export const logSearchTab = (kind: string, workload: string): Tab => ({
+/** The tab of a workload's page. */
+export const logSearchTab = (scope: Query): Tab => ({
   id: 'search',
   title: 'Search output',
   needs: 'readFiles',
-  render: () => <Search scope={{ kind, workload }} />,
+  render: () => <Search scope={scope} />,
 });
 
 function Search({ scope }: { scope: Query }) {

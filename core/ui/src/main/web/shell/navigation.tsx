@@ -16,6 +16,7 @@ import {
   KeyRound,
   Layers,
   LayoutDashboard,
+  Package,
   PanelTop,
   Plug,
   Rocket,
@@ -43,7 +44,7 @@ interface Area {
   shown?: (rights: UserRights) => boolean;
 }
 
-const ICONS: Record<Kind['purpose'], IconNode> = { SERVING: Globe, SCHEDULED: CalendarClock, FINITE: Layers, OTHER: Cpu, INFRASTRUCTURE: Cloud };
+const ICONS: Record<Kind['purpose'], IconNode> = { COMPOSITE: Package, SERVING: Globe, SCHEDULED: CalendarClock, FINITE: Layers, OTHER: Cpu, INFRASTRUCTURE: Cloud };
 
 const ofRoles = (rights: UserRights) => rights.may('viewRoles');
 const ofCluster = (rights: UserRights) => rights.clusterWide;
@@ -100,7 +101,7 @@ export function Navigation() {
   const pluginPages = useCatalog().data?.pages.map(({ plugin, title }): Area => ({ area: `plugin/${plugin}`, title, icon: PanelTop })) ?? [];
   const listsFor = (...purposes: Kind['purpose'][]) => lists.filter(({ purpose }) => purposes.includes(purpose)).map(listArea);
   const serving = listsFor('SERVING');
-  const work = [...serving, ...(serving.length > 0 ? [DEPLOYMENTS] : []), ...listsFor('SCHEDULED', 'FINITE', 'OTHER'), ...WORK];
+  const work = [...listsFor('COMPOSITE'), ...serving, ...(serving.length > 0 ? [DEPLOYMENTS] : []), ...listsFor('SCHEDULED', 'FINITE', 'OTHER'), ...WORK];
   const cluster = [...CLUSTER.slice(0, 1), ...listsFor('INFRASTRUCTURE'), ...CLUSTER.slice(1), ...pluginPages];
   const allowed = ({ shown }: Area) => shown?.(rights) ?? true;
   const isCurrent = ({ area }: Area) => area === current;

@@ -8,6 +8,8 @@ export const OWN_AREAS = 'cluster problems events usage create deployments workl
 export interface Route {
   parts: string[];
   query: URLSearchParams;
+  /** Whether the address names no page. */
+  start: boolean;
 }
 
 function decode(part: string): string {
@@ -20,7 +22,7 @@ function decode(part: string): string {
 
 function currentRoute(): Route {
   const [path, ...query] = location.hash.replace(/^#\/?/, '').split('?');
-  return { parts: (path || 'cluster').split('/').map(decode), query: new URLSearchParams(query.join('?')) };
+  return { parts: (path || 'cluster').split('/').map(decode), query: new URLSearchParams(query.join('?')), start: !path };
 }
 
 const route = new Store(currentRoute());

@@ -1,6 +1,8 @@
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { AgentsPage } from '../agents/list';
 import { AgentPage } from '../agents/page';
 import { Loading, PageHeader, lazy } from '../components';
+import { totalCount, useSummary } from '../data/summary';
 import { CreatePage, EditPage } from '../editor/pages';
 import { EventsPage } from '../events/list';
 import { FrameworksPage } from '../frameworks/list';
@@ -20,9 +22,10 @@ import { UsagePage } from '../usage/page';
 import { SavingsPage } from '../usage/savings';
 import { VolumesPage } from '../volumes/list';
 import { VolumePage } from '../volumes/page';
-import { knownKinds, useKinds } from '../workloads/kinds';
+import { knownKinds, useCatalog, useKinds } from '../workloads/kinds';
 import { DeploymentsPage, KindListPage, WorkloadsPage } from '../workloads/list';
 import { WorkloadPage } from '../workloads/page';
+import { href, useRoute } from './router';
 
 const ManualPage = lazy(() => import('../manual/page').then((module) => module.ManualPage));
 
@@ -38,12 +41,29 @@ function DeclaredAddress({ parts: [area, ...rest] }: { parts: string[] }) {
   return loading ? <Loading /> : <PageHeader title="Page not found" parent={['Overview', '#/cluster']} description="The console has no page at this address." />;
 }
 
+/** The console opens on the workloads that consist of others, if there are any. It decides once, so that the page does not change while it is read. */
+function StartPage() {
+  const { lists, loading } = useKinds();
+  const { data, error } = useSummary();
+  const failed = useCatalog().error ?? error;
+  const [decided, setDecided] = useState(false);
+  const known = !!failed || (!!data && (!loading || Object.keys(data.workloads).length === 0));
+  useLayoutEffect(() => {
+    if (!known || decided) return;
+    const first = lists.find(({ purpose, kinds }) => purpose === 'COMPOSITE' && kinds.some((kind) => totalCount(data?.workloads[kind]) > 0));
+    if (first) location.replace(href(first.route));
+    else setDecided(true);
+  }, [known]);
+  return decided ? <OverviewPage /> : <Loading />;
+}
+
 /** The page for a route. It is mounted again whenever the path changes. */
 export function Page({ parts }: { parts: string[] }) {
   const [area, id, child] = parts;
+  const { start } = useRoute();
   switch (area) {
     case 'cluster':
-      return <OverviewPage />;
+      return start ? <StartPage /> : <OverviewPage />;
     case 'problems':
       return <ProblemsPage />;
     case 'events':

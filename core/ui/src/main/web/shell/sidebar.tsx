@@ -33,7 +33,7 @@ export function Sidebar() {
   return (
     <aside class="sidebar">
       <div>
-        <a class="brand" href="#/cluster">
+        <a class="brand" href="#/">
           <Icon icon={Anchor} /> Moorage
         </a>
         <GlobalSearch />

@@ -35,10 +35,10 @@ const COLUMNS: Column<TaskRun>[] = [
 ];
 
 /** The tab of a workload's page. The history names the kind by the ID of its plugin. */
-export const pastTasksTab = (plugin: string, workload: string): Tab => ({
+export const pastTasksTab = (scope: Query): Tab => ({
   id: 'past',
   title: 'Past tasks',
-  render: () => <HistoryTable scope={{ kind: plugin, workload }} />,
+  render: () => <HistoryTable scope={scope} />,
 });
 
 /** Without a scope, it lists all workloads and offers a filter for them. */

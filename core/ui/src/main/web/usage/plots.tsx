@@ -52,7 +52,7 @@ export function SeriesCharts({ query }: { query: Query }) {
 }
 
 /** The plots of a role, an agent or a workload, or without any of them those of the cluster. */
-export function UsagePlots(scope: { role?: string; agent?: string; kind?: string; workload?: string }) {
+export function UsagePlots(scope: { role?: string; agent?: string; kind?: string; workload?: string; owner?: string }) {
   const [from, setFrom] = useQuery('period', '1h');
   return (
     <Section title="Resource usage" actions={<PeriodPicker value={from} onChange={setFrom} />}>

@@ -1,4 +1,5 @@
 /** The actions that a workload's kind declares, and their latest runs. */
+import { useState } from 'preact/hooks';
 import { ActionButton, DialogButton, Field, FormDialog, StatusBadge, Table, Time, toast, useOverride } from '../components';
 import { apiPath, call, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
@@ -73,6 +74,9 @@ export function ActionButtons({ except = [], ...target }: { id: string; noun: st
   );
 }
 
+/** Reads one NAME=VALUE per line. */
+export const parsePairs = (text: string): [string, string][] => text.split(/\r?\n/).filter((line) => line.trim()).map(parsePair);
+
 function parsePair(line: string): [string, string] {
   const equals = line.indexOf('=');
   if (equals < 0) throw new Error(`Write “${line}” as NAME=VALUE.`);
@@ -85,11 +89,21 @@ function argumentsOf({ arguments: fixed, inputs = [] }: PageButton, form: FormDa
     // A form rewrites line breaks, so an untouched default is left to the action.
     const text = String(form.get(`input${index}`)).replaceAll('\r\n', '\n');
     if (text === preset?.replace(/\r\n?/g, '\n')) return;
-    const value = type === 'PAIRS' ? Object.fromEntries(text.split('\n').filter((line) => line.trim()).map(parsePair)) : text;
+    const value = type === 'PAIRS' ? Object.fromEntries(parsePairs(text)) : text;
     const [name = '', ...key] = argument.split('.');
     values.set(name, key.length > 0 ? { ...(values.get(name) as object), [key.join('.')]: value } : value);
   });
   return Object.fromEntries(values);
+}
+
+/** Keeps the options that it opened with, so that a refresh cannot change what the user has chosen. */
+function Choice({ name, label, options }: { name: string; label: string; options: { value: string; text: string }[] }) {
+  const [shown] = useState(options);
+  return (
+    <Field label={label}>
+      <select name={name}>{shown.map(({ value, text }) => <option value={value}>{text}</option>)}</select>
+    </Field>
+  );
 }
 
 /** A button that a page declares. */
@@ -105,10 +119,12 @@ export function DeclaredButton({ kind, id, button, small }: { kind: string; id: 
     );
   }
   const send = async (form: FormData) => {
-    const created = (await runAction(path, action, argumentsOf(button, form))).output?.created;
-    if (typeof created === 'string') location.hash = workloadHref(kind, created);
+    const { output } = await runAction(path, action, argumentsOf(button, form));
+    const next = output?.created ?? output?.id;
+    if (typeof next === 'string') location.hash = workloadHref(kind, next);
   };
-  const field = ({ label: name, type, default: preset }: (typeof inputs)[number], index: number) => {
+  const field = ({ label: name, type, default: preset, options }: (typeof inputs)[number], index: number) => {
+    if (options) return <Choice key={index} name={`input${index}`} label={name} options={options} />;
     const control = { name: `input${index}`, class: 'mono', spellcheck: false, required: preset === undefined, defaultValue: preset };
     return (
       <Field key={index} label={name} hint={type === 'PAIRS' && 'One NAME=VALUE per line.'}>

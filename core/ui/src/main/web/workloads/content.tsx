@@ -1,6 +1,6 @@
 /** Draws the text, links, buttons and tables that a plugin declares. None of it is read as markup. */
 import { type Column, ExternalLink, MayChange, Meter, ServerTable, StatusBadge, Time, statusTone } from '../components';
-import { withQuery } from '../data/http';
+import { apiPath, withQuery } from '../data/http';
 import { formatDuration, formatTime, localizeTimes, shortenIds } from '../format';
 import type { PageContent, PageRows, PageTable } from '../schema';
 import { workloadHref } from '../shell/links';
@@ -9,6 +9,7 @@ import { KillButton } from '../tasks/kill';
 import { OutputButton, TaskLink, taskHref } from '../tasks/output';
 import { DeclaredButton } from './actions';
 import { findKind } from './kinds';
+import { ChangesButton } from './versions';
 
 type Part = PageContent[number];
 
@@ -75,6 +76,8 @@ function draw(part: Part, scope: Scope, small: boolean) {
       return <KillButton small kind={kind} workload={scope.id} taskId={id} />;
     case 'button':
       return <MayChange kind={kind}>{button && <DeclaredButton {...scope} small={small} button={button} />}</MayChange>;
+    case 'changes':
+      return <ChangesButton path={apiPath('workloads', kind, scope.id)} version={id} />;
     case 'edit':
       return editorLink(`${workloadHref(kind, id)}/edit`);
     case 'copy':

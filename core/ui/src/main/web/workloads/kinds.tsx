@@ -23,7 +23,7 @@ export interface KindList extends Kind {
 
 type Entry = WorkloadCatalog['kinds'][number];
 
-const PURPOSES: Kind['purpose'][] = ['SERVING', 'SCHEDULED', 'FINITE', 'OTHER', 'INFRASTRUCTURE'];
+const PURPOSES: Kind['purpose'][] = ['COMPOSITE', 'SERVING', 'SCHEDULED', 'FINITE', 'OTHER', 'INFRASTRUCTURE'];
 
 /** A kind stays here while its plugin restarts, so that its addresses keep working. */
 const declared = new Store(new Map<string, Kind>());

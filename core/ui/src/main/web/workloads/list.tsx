@@ -11,6 +11,7 @@ import { DeclaredButton } from './actions';
 import { DeclaredTable } from './content';
 import { type KindList, useCatalog, useKindPage, useList } from './kinds';
 import { RebalanceButton, RebalanceProgress } from './rebalance';
+import { UploadButton } from './upload';
 
 const LIST = { path: '/moorage/v1/lists/workloads', defaultSort: 'status', rowKey: (row: WorkloadRow) => `${row.kind} ${row.id}` };
 /** The columns of a kind by which the master can sort. */
@@ -76,6 +77,7 @@ export function KindListPage({ kind: name }: { kind: string }) {
       <PageHeader title={title} description={description}>
         <MayChange kind={kind}>
           {rebalancePath && <RebalanceButton title={title} path={rebalancePath} />}
+          {list.archives && <UploadButton kind={kind} />}
           {example && (
             <a class="button primary" href={href(['create'], { kind: example.name })}>
               <Icon icon={Plus} /> Create {withArticle(example.title.toLowerCase())}
@@ -84,7 +86,7 @@ export function KindListPage({ kind: name }: { kind: string }) {
         </MayChange>
       </PageHeader>
       <MayChange kind={kind}>{rebalancePath && <RebalanceProgress path={rebalancePath} />}</MayChange>
-      <Workloads list={list} />
+      {list.list ? <DeclaredTable table={list.list} path={apiPath('workloads', kind)} scope={{ kind, id: '' }} /> : <Workloads list={list} />}
       {tables.map((table, index) => (
         <Section key={table.title} title={table.title}>
           <DeclaredTable table={table} path={apiPath('workloads', kind)} prefix={`table${index}.`} scope={{ kind, id: '' }} />

@@ -24,6 +24,7 @@ import { RemovalButtons } from './removal';
 import { SectionBody } from './section';
 import { Reasons, useCauses, useRow } from './status';
 import { WorkloadLogs, WorkloadTasks } from './tasks';
+import { UploadButton } from './upload';
 import { RollbackButton, VersionTable } from './versions';
 
 const ENDPOINTS_MAX = 200;
@@ -61,19 +62,32 @@ function Waiting({ work, frameworkId, explained }: { work: WaitingWork; framewor
   );
 }
 
+/** Selects a workload with its children. The task history and usage name a kind by the ID of its plugin. */
+const selecting = ({ kind, id, children }: WorkloadDetail, name: string) => (children ? { owner: `${kind}:${id}` } : { kind: name, workload: id });
+
+function taskTabs({ workload, kind }: Props): Tab[] {
+  const tasks = workload.tasks.map((task) => ({ ...task, frameworkId: task.frameworkId ?? kind.frameworkId }));
+  return [
+    { id: 'tasks', title: 'Tasks', count: tasks.length, render: () => <WorkloadTasks tasks={tasks} /> },
+    { id: 'logs', title: 'Logs', needs: 'readFiles', render: () => <WorkloadLogs tasks={tasks} /> },
+  ];
+}
+
 /** The tabs that follow a kind's own. */
-function useCommonTabs({ workload: { id, definition, page }, kind: { kind, plugin, formats, noun, purpose }, path }: Props): Tab[] {
+function useCommonTabs({ workload, kind: { kind, plugin, formats, noun, purpose }, path }: Props): Tab[] {
+  const { id, definition, page } = workload;
+  const scope = selecting(workload, plugin);
   const { versions, runs = [] } = useActions(path).data ?? {};
   const events = () => (
     <>
       {page && runs.length > 0 && <ActionRuns runs={runs} />}
-      <EventTable prefix="events." filter={{ kind, workload: id }} />
+      <EventTable prefix="events." filter={selecting(workload, kind)} />
     </>
   );
-  const usage = page ? [{ id: 'usage', title: 'Usage', render: () => <UsagePlots kind={plugin} workload={id} /> }] : [];
-  const tabs: Tab[] = purpose === 'INFRASTRUCTURE' || page?.listed === false ? [] : [pastTasksTab(plugin, id), logSearchTab(plugin, id), ...usage];
+  const usage = page ? [{ id: 'usage', title: 'Usage', render: () => <UsagePlots {...scope} /> }] : [];
+  const tabs: Tab[] = purpose === 'INFRASTRUCTURE' || page?.listed === false ? [] : [pastTasksTab(scope), logSearchTab(scope), ...usage];
   tabs.push({ id: 'events', title: 'Events', render: events });
-  if (versions && !page?.parent) tabs.push({ id: 'history', title: 'History', render: () => <VersionTable kind={kind} noun={noun} path={path} /> });
+  if (versions && !page?.parent && !page?.tabs.some((tab) => tab.id === 'history')) tabs.push({ id: 'history', title: 'History', render: () => <VersionTable kind={kind} noun={noun} path={path} /> });
   const facts = page?.definitionFacts?.map(({ name, value }): Fact => [name, value]);
   if (formats.length > 0) tabs.push({ id: 'definition', title: 'Definition', render: () => <DefinitionView kind={kind} id={page?.parent?.id ?? id} facts={facts} /> });
   else if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <CodeView label="Current definition" value={definition} /> });
@@ -84,7 +98,6 @@ function Report(props: Props) {
   const { workload, kind, path } = props;
   const { id, message } = workload;
   const { frameworkId, plugin } = kind;
-  const tasks = workload.tasks.map((task) => ({ ...task, frameworkId: task.frameworkId ?? frameworkId }));
   const repeated = workload.waiting.some((work) => work.waiting > 0 && work.sentences.includes(message));
   const { blocked, lines, notes, tone } = useCauses(kind, id);
   const runs = useActions(path).data?.runs ?? [];
@@ -94,13 +107,12 @@ function Report(props: Props) {
       {workload.children && <ChildTable rows={workload.children} />}
       {workload.components.length > 0 && <ComponentTable kind={kind.kind} components={workload.components} path={path} />}
       {runs.length > 0 && <ActionRuns runs={runs} />}
-      <UsagePlots kind={plugin} workload={id} />
+      <UsagePlots {...selecting(workload, plugin)} />
     </>
   );
   const tabs: Tab[] = [
     { id: 'overview', title: 'Overview', render: overview },
-    { id: 'tasks', title: 'Tasks', count: tasks.length, render: () => <WorkloadTasks tasks={tasks} /> },
-    { id: 'logs', title: 'Logs', needs: 'readFiles', render: () => <WorkloadLogs tasks={tasks} /> },
+    ...taskTabs(props),
     ...useCommonTabs(props),
   ];
   return (
@@ -155,19 +167,21 @@ function Declared(props: Props & { page: DeclaredPage }) {
   return (
     <>
       {page.listed && <Problems {...props} />}
+      {workload.children && <Reasons tone="neutral" sentences={workload.notes ?? []} />}
       {cards.length > 1 ? <div class="columns">{cards}</div> : cards}
       {page.addresses && <Addresses {...page.addresses} role={workload.role} />}
-      <Tabs label="Workload" tabs={[...own, ...useCommonTabs(props)]} />
+      <Tabs label="Workload" tabs={[...own, ...(workload.children ? taskTabs(props) : []), ...useCommonTabs(props)]} />
     </>
   );
 }
 
-function Controls({ workload, kind: { kind, noun, formats }, path }: Props) {
+function Controls({ workload, kind: { kind, noun, formats, archives }, path }: Props) {
   const { id, page, components } = workload;
   const scalable = components.find((component) => component.scalable);
   const buttons = page?.buttons ?? (formats.length > 0 ? [{ type: 'edit' as const, text: 'Edit', id }] : []);
   return (
     <MayChange kind={kind}>
+      {archives && <UploadButton kind={kind} id={id} />}
       <Content content={buttons} scope={{ kind, id }} />
       {page?.scaling && scalable && <ScaleButton id={id} noun={noun} path={path} component={scalable} advice={page.scaling} />}
       <ActionButtons id={id} noun={noun} path={path} except={page?.placedActions} />

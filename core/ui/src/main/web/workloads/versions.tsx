@@ -50,6 +50,16 @@ function CompareDialog({ path, version, versions, onClose }: { path: string; ver
   );
 }
 
+/** For a page that lists the versions itself. It shows nothing for a version that the kind no longer has. */
+export function ChangesButton({ path, version }: { path: string; version: string }) {
+  const versions = useVersions(path, 5_000).data?.versions.map((one) => one.version) ?? [];
+  return versions.includes(version) ? (
+    <DialogButton text="Changes" label={`Changes in ${version}`} class="small">
+      {(close) => <CompareDialog path={path} version={version} versions={versions} onClose={close} />}
+    </DialogButton>
+  ) : null;
+}
+
 function RollbackDialog({ noun, path, version, onClose }: Target & { version: string; onClose: () => void }) {
   const [target] = useState(version);
   return (
@@ -87,9 +97,7 @@ export function VersionTable({ kind, noun, path }: Target & { kind: string }) {
           {(close) => <RollbackDialog noun={noun} path={path} version={version} onClose={close} />}
         </DialogButton>
       )}{' '}
-      <DialogButton text="Changes" label={`Changes in ${version}`} class="small">
-        {(close) => <CompareDialog path={path} version={version} versions={versions} onClose={close} />}
-      </DialogButton>
+      <ChangesButton path={path} version={version} />
     </>
   );
   const columns: Column<Version>[] = [

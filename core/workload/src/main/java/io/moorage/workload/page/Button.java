@@ -3,11 +3,13 @@ package io.moorage.workload.page;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.workload.json.JsonText;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * A button that runs one of the kind's actions. Only users who may change the kind see it. After a dialog, the console opens the
- * workload of the same kind whose ID the action's output has in {@code created}.
+ * workload of the same kind whose ID the action's output has in {@code created} or {@code id}.
  *
  * @since 0.6
  */
@@ -18,7 +20,9 @@ public final class Button {
         TEXT,
         DATE,
         /** An object, written as one {@code NAME=VALUE} per line. */
-        PAIRS
+        PAIRS,
+        /** One of the options of {@link #choice}. */
+        CHOICE
     }
 
     final ObjectNode json = JsonText.object();
@@ -63,6 +67,22 @@ public final class Button {
                 .put("label", label)
                 .put("type", type.name());
         byDefault.ifPresent(value -> input.put("default", value));
+        return this;
+    }
+
+    /**
+     * Adds a choice to the dialog. The first option is preselected.
+     *
+     * @param options the argument's values, each with its text
+     */
+    public Button choice(String argument, String label, List<Map.Entry<String, String>> options) {
+        var list = json.withArrayProperty("inputs")
+                .addObject()
+                .put("argument", argument)
+                .put("label", label)
+                .put("type", Input.CHOICE.name())
+                .putArray("options");
+        options.forEach(option -> list.addObject().put("value", option.getKey()).put("text", option.getValue()));
         return this;
     }
 }

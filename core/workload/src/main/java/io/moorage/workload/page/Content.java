@@ -96,6 +96,12 @@ public final class Content {
         return this;
     }
 
+    /** Adds a button that shows how a version of the workload differs from the one before it. */
+    public Content changes(String version) {
+        part("changes", "").put("id", version);
+        return this;
+    }
+
     /** Adds a link that opens a workload of the kind in the editor. */
     public Content edit(String text, String id) {
         part("edit", text).put("id", id);

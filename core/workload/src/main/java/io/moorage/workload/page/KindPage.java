@@ -18,6 +18,8 @@ import java.util.List;
 public final class KindPage {
     /** What the workloads are for. It decides the icon and the place in the navigation, in this order. */
     public enum Purpose {
+        /** They consist of other workloads. The console opens on their list if there are any. */
+        COMPOSITE,
         /** They must always have a ready task. */
         SERVING,
         SCHEDULED,
@@ -67,6 +69,19 @@ public final class KindPage {
     /** Adds a button to each row. In its label, {@code ID} stands for the workload. */
     public KindPage rowButton(Button button) {
         json.set("rowButton", button.json);
+        return this;
+    }
+
+    /** Replaces the list with a table of the kind's own. Its rows must be limited to the caller's roles. */
+    public KindPage list(PageTable<?> table) {
+        tables.add(table);
+        json.set("list", table.toJson());
+        return this;
+    }
+
+    /** Offers to upload a directory or a tar archive. The kind's definitions must have the fields {@code archive}, {@code path}, {@code variables} and {@code prune}. */
+    public KindPage acceptingArchives() {
+        json.put("archives", true);
         return this;
     }
 

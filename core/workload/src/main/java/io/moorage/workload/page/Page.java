@@ -126,7 +126,7 @@ public final class Page {
         return add("cards", new Section(title));
     }
 
-    /** Adds a tab, whose ID appears in the console's address. */
+    /** Adds a tab, whose ID appears in the console's address. One with the ID {@code history} replaces the list of versions. */
     public Section tab(String id, String title) {
         var section = new Section(title);
         section.json.put("id", id);
