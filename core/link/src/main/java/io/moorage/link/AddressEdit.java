@@ -52,7 +52,7 @@ public record AddressEdit(String name, List<PortEdit> ports) {
             addresses.sort(Address.ORDER);
             edited.add(port.withAddresses(addresses));
         }
-        return new ServiceAddresses(name, service.role(), service.visibleTo(), edited);
+        return service.withPorts(edited);
     }
 
     /** Returns an upper estimate of the encoded size. */

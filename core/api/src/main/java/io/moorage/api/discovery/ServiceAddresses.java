@@ -3,12 +3,15 @@ package io.moorage.api.discovery;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
+import io.moorage.api.format.Compatible;
+import io.moorage.api.tenancy.Environment;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -16,9 +19,17 @@ import java.util.regex.Pattern;
  *
  * @param name an absolute path, such as {@code /shop/db}
  * @param visibleTo other roles that may see the service, with their descendants; {@code *} stands for all roles
+ * @param application the application that defines the service, if that is known
  */
 @Experimental
-public record ServiceAddresses(String name, Role role, List<Role> visibleTo, List<Port> ports) {
+public record ServiceAddresses(
+        String name,
+        Role role,
+        List<Role> visibleTo,
+        List<Port> ports,
+
+        @Compatible("Only environments need it, which 0.5 lacks.")
+        Optional<String> application) {
     /** The label that a framework sets to {@code true} to publish services. A new leader waits for such frameworks. */
     public static final String LABEL = "moorage.addresses";
 
@@ -42,6 +53,8 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
     public ServiceAddresses {
         visibleTo = List.copyOf(visibleTo);
         ports = List.copyOf(ports);
+        application = application == null ? Optional.empty() : application;
+        checkCount("characters in its application", application.orElse("").length(), NAME_LENGTH_MAX);
         if (name.length() > NAME_LENGTH_MAX || !NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(("A service's name must be a path such as '/shop/db', of at most %d "
                             + "lowercase letters, digits, dots, dashes and underscores.")
@@ -58,6 +71,61 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
                 other -> checkCount("characters in a role", other.value().length(), ROLE_LENGTH_MAX));
     }
 
+    /** Creates a service of no application. */
+    public ServiceAddresses(String name, Role role, List<Role> visibleTo, List<Port> ports) {
+        this(name, role, visibleTo, ports, Optional.empty());
+    }
+
+    /**
+     * Returns a copy with other ports.
+     *
+     * @since 0.6
+     */
+    public ServiceAddresses withPorts(List<Port> others) {
+        return new ServiceAddresses(name, role, visibleTo, others, application);
+    }
+
+    /**
+     * Returns the service that an ID means to the tasks of a role. In an environment, that is its own copy if it has one.
+     *
+     * @param byId finds any service by its exact ID
+     * @since 0.6
+     */
+    public static Optional<ServiceAddresses> resolve(
+            String id, Role reader, Function<String, Optional<ServiceAddresses>> byId) {
+        return Environment.of(reader)
+                .flatMap(environment -> byId.apply(environment.copyId(id)))
+                .filter(copy -> copy.sharesNetworkWith(reader))
+                .or(() -> byId.apply(id).filter(service -> service.isVisibleTo(reader) && !service.misleads(reader)));
+    }
+
+    /** Returns whether the reader's files could mean another service by this one's ID. */
+    private boolean misleads(Role reader) {
+        return originalId().isEmpty()
+                && !sharesNetworkWith(reader)
+                && (Environment.of(role).isPresent()
+                        || Environment.of(reader)
+                                .filter(environment -> isOriginalFor(environment, reader))
+                                .isPresent());
+    }
+
+    /** Environments have the same files, so they would otherwise reach a shared original for as long as its copy is missing. */
+    private boolean isOriginalFor(Environment environment, Role reader) {
+        return application.equals(Optional.of(environment.application()))
+                || ((name + "/").contains("/" + environment.application() + "/")
+                        && Environment.teamOf(role).equals(Environment.teamOf(reader))
+                        && !isSharedWith(reader));
+    }
+
+    /**
+     * Returns the ID that the files give to this service, if it is an environment's copy.
+     *
+     * @since 0.6
+     */
+    public Optional<String> originalId() {
+        return Environment.of(role).flatMap(environment -> environment.originalId(name));
+    }
+
     /** Returns whether a framework has the {@link #LABEL}. */
     public static boolean publishedBy(FrameworkInfo framework) {
         return "true".equals(framework.profile().labels().get(LABEL));
@@ -66,6 +134,7 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
     /** Returns an upper estimate of the encoded size. Takes time in proportion to the addresses. */
     public int sizeBytes() {
         int bytes = 64 + name.length() + 3 * role.value().length();
+        bytes += application.map(id -> 16 + 3 * id.length()).orElse(0);
         for (var other : visibleTo) {
             bytes += 16 + 3 * other.value().length();
         }
@@ -91,10 +160,32 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
         return bytes;
     }
 
-    /** Returns whether tasks of a role may see the service. Those of its {@link #tenant} always may. */
+    /** Returns whether tasks of a role may reach the service. {@link #resolve} decides by which ID. */
     public boolean isVisibleTo(Role reader) {
-        return tenantOf(reader).equals(tenant())
-                || visibleTo.stream().anyMatch(allowed -> allowed.equals(Role.DEFAULT) || reader.within(allowed));
+        return visibleTo.contains(Role.DEFAULT) || isSharedWith(reader);
+    }
+
+    /**
+     * Returns whether tasks of a role may reach the service even without {@code *} in {@link #visibleTo}. A role there does not
+     * stand for its environments.
+     *
+     * @since 0.6
+     */
+    public boolean isSharedWith(Role reader) {
+        return sharesNetworkWith(reader)
+                || visibleTo.stream()
+                        .anyMatch(allowed -> !allowed.equals(Role.DEFAULT)
+                                && reader.within(allowed)
+                                && Environment.of(allowed).equals(Environment.of(reader)));
+    }
+
+    /**
+     * Returns whether a role has the service's team and environment.
+     *
+     * @since 0.6
+     */
+    public boolean sharesNetworkWith(Role other) {
+        return role.equals(other) || Environment.networkOf(role).equals(Environment.networkOf(other));
     }
 
     /** Returns the service's top-level role. Workloads with volumes get {@code stateful} by default, so that counts as {@code *}. */

@@ -3,6 +3,7 @@ package io.moorage.api.tenancy;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -24,17 +25,37 @@ public record Environment(String application, String name) {
 
     /** Returns the environment to which a role or one of its ancestors belongs. */
     public static Optional<Environment> of(Role role) {
-        var match = IN_ROLE.matcher(role.value());
-        return match.find() ? Optional.of(new Environment(match.group(1), match.group(2))) : Optional.empty();
+        return find(role).map(match -> new Environment(match.group(1), match.group(2)));
     }
 
     /** Returns the role above an environment's role, and any other role itself. */
     public static Role baseOf(Role role) {
-        var match = IN_ROLE.matcher(role.value());
-        if (!match.find()) {
-            return role;
-        }
-        return match.start() == 0 ? Role.DEFAULT : new Role(role.value().substring(0, match.start()));
+        return find(role)
+                .map(match -> match.start() == 0
+                        ? Role.DEFAULT
+                        : new Role(role.value().substring(0, match.start())))
+                .orElse(role);
+    }
+
+    /** Agents ask for every pair of a service and a role, so most roles must not need the pattern. */
+    private static Optional<Matcher> find(Role role) {
+        return role.value().contains("env.")
+                ? Optional.of(IN_ROLE.matcher(role.value())).filter(Matcher::find)
+                : Optional.empty();
+    }
+
+    /** Returns the top-level role whose team owns a role or an environment. {@code stateful} counts as {@code *}. */
+    public static Role teamOf(Role role) {
+        return orDefault(ServiceProtection.topOf(baseOf(role)));
+    }
+
+    /**
+     * Returns the role that stands for all roles whose tasks see and reach each other's services. That is their team's, or that of
+     * their environment in it.
+     */
+    public static Role networkOf(Role role) {
+        var team = teamOf(role);
+        return of(role).map(environment -> environment.role(team)).orElse(team);
     }
 
     /** Returns whether the tasks of one role may use the other's bundles by ID, as a promotion and its rollback need. */
@@ -42,6 +63,11 @@ public record Environment(String application, String name) {
         return one.equals(other)
                 || ((of(one).isPresent() || of(other).isPresent())
                         && orDefault(baseOf(one)).equals(orDefault(baseOf(other))));
+    }
+
+    /** Returns whether a volume of a role may start from a snapshot of another role's. The caller must also own both. */
+    public static boolean mayCopyVolume(Role from, Role to) {
+        return from.equals(to) || (of(to).isPresent() && teamOf(from).equals(teamOf(to)));
     }
 
     private static Role orDefault(Role role) {

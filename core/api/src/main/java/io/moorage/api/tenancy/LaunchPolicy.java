@@ -50,7 +50,9 @@ public record LaunchPolicy(
     /** Returns an error message if a workload in the role may not have the ID. */
     public Optional<String> idViolation(Role role, String id) {
         return idPrefixes.stream()
-                .filter(prefix -> !role.within(prefix.role()) && prefix.covers(id))
+                .filter(prefix -> prefix.covers(id)
+                        && !role.within(prefix.role())
+                        && !Environment.baseOf(role).equals(prefix.role()))
                 .findFirst()
                 .map(prefix ->
                         "Launch policy rule 'id_prefixes' reserves the name '%s' for another role than '%s', and it covers the ID '%s'%s. Choose another ID or role."
@@ -95,7 +97,7 @@ public record LaunchPolicy(
         return serviceProtection
                 .filter(granted -> switch (scope) {
                     case INGRESS -> granted.isIngress(role);
-                    case MONITORING -> granted.monitoringRoles().contains(ServiceProtection.topOf(role));
+                    case MONITORING -> granted.isMonitoring(role);
                     case READ, WRITE, ENGINE -> false;
                 })
                 .isPresent();

@@ -78,7 +78,9 @@ public record Requester(
     public Optional<LaunchRules> rules(Role role) {
         var listed = policy.roles().isEmpty()
                 ? Optional.<Role>empty()
-                : lineage(role).filter(policy.roles()::containsKey).findFirst();
+                : Stream.concat(lineage(role), Stream.of(Environment.baseOf(role)))
+                        .filter(policy.roles()::containsKey)
+                        .findFirst();
         return listed.map(policy.roles()::get)
                 .or(policy::fallback)
                 .or(() -> confined() ? Optional.of(LaunchRules.RESTRICTED) : Optional.empty())
@@ -101,7 +103,13 @@ public record Requester(
 
     /** Returns the user of the caller's tasks that name none, or empty for the user of the agent or image. */
     public Optional<String> defaultUser(Role role) {
-        return rules(role).map(rules -> rules.defaultUser().orElseGet(() -> RoleUser.of(tenant(role))));
+        var rules = rules(role);
+        // Whoever submits it, the firewall knows an environment only by its user.
+        boolean separate = Environment.of(role).isPresent()
+                && (users.confinesDefaultRole() || policy.serviceProtection().isPresent());
+        return rules.isPresent() || separate
+                ? rules.flatMap(LaunchRules::defaultUser).or(() -> Optional.of(RoleUser.of(tenant(role))))
+                : Optional.empty();
     }
 
     /** Returns the task with {@link #defaultUser} filled in, also for its executor. */
@@ -180,17 +188,29 @@ public record Requester(
 
     /** Returns whether the user is a {@link RoleUser} that the caller may use in the role without a grant. */
     public boolean isRoleUser(Role role, String user) {
-        return (confined() ? Stream.of(tenant(role)) : lineage(role))
+        return (confined() ? Stream.of(tenant(role)) : lineageInEnvironment(role))
                 .map(RoleUser::of)
                 .anyMatch(user::equals);
     }
 
-    /** Only roles that an operator named count, or a tenant could search for a child role with another's user ID. */
+    /**
+     * Only roles that an operator named count, or a tenant could search for a child role with another's user ID. An environment
+     * counts too, because {@link RoleUser#of} limits what such a search can find.
+     */
     private Role tenant(Role role) {
-        return lineage(role)
-                .filter(above -> roles.contains(above) || policy.roles().containsKey(above))
+        var environment = Environment.of(role).map(own -> own.role(role));
+        return lineageInEnvironment(role)
+                .filter(above -> roles.contains(above)
+                        || policy.roles().containsKey(above)
+                        || environment.equals(Optional.of(above)))
                 .findFirst()
                 .orElse(role);
+    }
+
+    /** Returns the lineage without the roles above an environment. */
+    private static Stream<Role> lineageInEnvironment(Role role) {
+        var environment = Environment.of(role);
+        return lineage(role).filter(above -> Environment.of(above).equals(environment));
     }
 
     /** Returns the role and its ancestors, the nearest first. */

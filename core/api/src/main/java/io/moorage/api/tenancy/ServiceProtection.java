@@ -85,7 +85,21 @@ public record ServiceProtection(
     }
 
     public boolean isIngress(Role role) {
-        return ingressRoles.contains(topOf(role));
+        return lists(ingressRoles, role);
+    }
+
+    /**
+     * Returns whether a role's tasks may connect to metrics ports.
+     *
+     * @since 0.6
+     */
+    public boolean isMonitoring(Role role) {
+        return lists(monitoringRoles, role);
+    }
+
+    /** The environments of a listed role get none of its rights, which lead to production. */
+    private static boolean lists(List<Role> roles, Role role) {
+        return roles.contains(topOf(role)) && Environment.of(role).isEmpty();
     }
 
     public static Role topOf(Role role) {

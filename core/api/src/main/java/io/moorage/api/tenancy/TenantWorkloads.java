@@ -12,10 +12,11 @@ public final class TenantWorkloads {
 
     private TenantWorkloads() {}
 
-    /** Returns whether a role other than the default ones has launch rules, or the workload has the user of a role. */
+    /** Returns whether a role other than the default ones is an environment's or has launch rules, or the workload has a role's user. */
     public static boolean includes(LaunchPolicy policy, Role role, Optional<String> user) {
         return ServiceProtection.covers(role)
-                && (Requester.of(List.of(), policy).rules(role).isPresent()
+                && (Environment.of(role).isPresent()
+                        || Requester.of(List.of(), policy).rules(role).isPresent()
                         || user.map(ImageUser::onHost).flatMap(RoleUser::id).isPresent());
     }
 

@@ -24,7 +24,8 @@ final class NamedVolumeOptions {
     @Option(
             names = "--from",
             paramLabel = "NAME[@SNAPSHOT]",
-            description = "for create: copy a snapshot of this volume, by default the newest")
+            description =
+                    "for create: copy a snapshot of this volume, by default the newest; an environment can copy its team's")
     Optional<String> from = Optional.empty();
 
     @Option(

@@ -3,6 +3,7 @@ package io.moorage.engine.discovery;
 import io.moorage.api.AgentId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.change.Change;
@@ -136,7 +137,9 @@ public final class ProtectionFeed {
 
     private void add(Member member) {
         var tenant = ServiceProtection.topOf(member.role());
-        if (tenant.equals(member.role()) && RoleUser.of(tenant).startsWith(member.user() + ":")) {
+        // Agents derive this user themselves.
+        if (Environment.networkOf(member.role()).equals(member.role())
+                && RoleUser.of(member.role()).startsWith(member.user() + ":")) {
             return;
         }
         int size = 24 + 3 * (member.role().value().length() + member.user().length());

@@ -5,6 +5,7 @@ import io.moorage.api.DataLoss;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
@@ -221,7 +222,7 @@ record VolumeRequests(
                         view.decided()
                                         .volumes()
                                         .find(from.volumeId())
-                                        .filter(origin -> origin.role().equals(volume.role()))
+                                        .filter(origin -> Environment.mayCopyVolume(origin.role(), volume.role()))
                                         .isPresent()
                                 && VolumeRecovery.find(view, from).isPresent(),
                         "the role has no such snapshot. Run 'moor volume snapshots NAME'");

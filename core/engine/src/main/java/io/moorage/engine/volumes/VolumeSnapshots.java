@@ -165,7 +165,8 @@ final class VolumeSnapshots {
 
     /** Returns the snapshots of a volume that are being restored. */
     static List<String> inUse(View view, NamedVolume volume) {
-        return view.decided().volumes().of(volume.role()).values().stream()
+        return view.decided().volumes().all().stream()
+                .filter(other -> other.destroyedAt().isEmpty())
                 .flatMap(other -> other.source().stream())
                 .flatMap(source -> source instanceof VolumeSource.Snapshot from
                                 && from.volumeId().equals(volume.id())

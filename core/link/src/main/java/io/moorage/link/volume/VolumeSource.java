@@ -11,7 +11,7 @@ public sealed interface VolumeSource {
     @TypeName("Empty")
     record Empty() implements VolumeSource {}
 
-    /** A snapshot of this volume, or of another one of the same role. */
+    /** A snapshot of this volume, or of another one of the same role or, in an environment, of the same team. */
     @TypeName("Snapshot")
     record Snapshot(String volumeId, String snapshotId) implements VolumeSource {}
 

@@ -5,6 +5,7 @@ import io.moorage.api.VolumeSettings;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.state.Decided;
 import io.moorage.link.volume.NamedVolume;
+import io.moorage.link.volume.VolumeSource;
 import io.moorage.wire.scheduler.Permissions.Deed;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ record VolumePolicy(Authority authority, Decided decided, Caller caller) {
         }
         return switch (change) {
             case VolumeChange.Create create ->
-                may(Deed.CREATE_VOLUME, role) && sameHooks(create.settings(), VolumeSettings.DEFAULT);
+                may(Deed.CREATE_VOLUME, role) && sameHooks(create.settings(), VolumeSettings.DEFAULT) && reads(create);
             case VolumeChange.Update update ->
                 may(Deed.RESIZE_VOLUME, role)
                         && sameHooks(
@@ -33,6 +34,16 @@ record VolumePolicy(Authority authority, Decided decided, Caller caller) {
             case VolumeChange.Delete delete -> may(Deed.CREATE_VOLUME, role) && may(Deed.DESTROY_VOLUME, role);
             case VolumeChange.DeleteCopy delete -> may(Deed.CREATE_VOLUME, role) && may(Deed.DESTROY_VOLUME, role);
         };
+    }
+
+    /** A copy in another role needs the same right as a download of the original. */
+    private boolean reads(VolumeChange.Create create) {
+        return !(create.source() instanceof VolumeSource.Snapshot from)
+                || decided.volumes()
+                        .find(from.volumeId())
+                        .filter(original -> !original.role().equals(create.role()))
+                        .map(original -> allows(new VolumeChange.Snapshot(original.role(), original.name())))
+                        .orElse(true);
     }
 
     private boolean may(Deed deed, Role role) {

@@ -1,6 +1,7 @@
 package io.moorage.master.snapshots;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -55,7 +56,8 @@ record RepositoryGrants(Repositories repositories, RepositorySchedule maintenanc
     private ToAgent.RepositoryAccess toRestore(long requestId, NamedVolume volume, RepositoryView view)
             throws IOException {
         var sourceId = VolumeRegistry.sourceOf(volume).orElseThrow().volumeId();
-        if (!repositories.registry.matches(sourceId, source -> source.role().equals(volume.role()))) {
+        if (!repositories.registry.matches(
+                sourceId, source -> Environment.mayCopyVolume(source.role(), volume.role()))) {
             throw new HttpException(403, "The snapshot's volume does not exist in this role.");
         }
         var repository = repositories.of(sourceId);

@@ -212,7 +212,7 @@ public final class NamedVolumeApi {
             @Field("The default is the size of the volume in 'from'.")
             Optional<Long> sizeMib,
 
-            @Field("A volume of the same role whose snapshot is copied.")
+            @Field("The volume whose snapshot is copied. In an environment, also the ID of any volume of the team.")
             Optional<String> from,
 
             @Field(SNAPSHOT) Optional<String> snapshot,

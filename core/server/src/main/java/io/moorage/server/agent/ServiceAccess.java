@@ -9,6 +9,7 @@ import io.moorage.api.TaskSettings;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.isolation.PortFilter;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.api.tenancy.HostGrants;
 import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.ServiceProtection;
@@ -84,8 +85,8 @@ final class ServiceAccess implements PortFilter.Rules {
         }
         var unlisted = new ServiceAddresses("/unlisted", role, List.of(), List.of());
         var listed = Optional.ofNullable(name)
-                .flatMap(id -> book.find(id, role))
-                .filter(service -> service.tenant().equals(unlisted.tenant()));
+                .flatMap(id -> book.services().map(all -> all.get(id)))
+                .filter(service -> service.sharesNetworkWith(role));
         if (listed.isEmpty()
                 && !always
                 && launch.framework().filter(ServiceAddresses::publishedBy).isEmpty()) {
@@ -107,7 +108,7 @@ final class ServiceAccess implements PortFilter.Rules {
     PortFilter.Access access(
             Protection protection, ServiceAddresses service, Map<String, String> variables, TaskSettings task) {
         var setting = protection.setting().orElseThrow();
-        var readers = Stream.concat(Stream.of(service.tenant()), service.visibleTo().stream());
+        var readers = Stream.concat(Stream.of(Environment.networkOf(service.role())), service.visibleTo().stream());
         var monitors = setting.monitoringAddresses(service.role());
         boolean monitored = !setting.monitoringRoles().isEmpty() || !monitors.isEmpty();
         var published = Stream.concat(
@@ -119,10 +120,7 @@ final class ServiceAccess implements PortFilter.Rules {
                 users(protection, setting.ingressRoles().stream(), setting::isIngress),
                 setting.ingressAddresses(),
                 monitored ? hostPorts(service, ServiceAccess::metricsVariables, variables) : List.of(),
-                users(
-                        protection,
-                        setting.monitoringRoles().stream(),
-                        role -> setting.monitoringRoles().contains(ServiceProtection.topOf(role))),
+                users(protection, setting.monitoringRoles().stream(), setting::isMonitoring),
                 monitors);
     }
 

@@ -1,5 +1,7 @@
 package io.moorage.server.tokens;
 
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.ExitCode;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -67,6 +70,12 @@ public final class TokenVerb extends OwnerVerb {
             split = ",",
             description = "restrict the token to this role and its descendants")
     private List<String> roles = List.of();
+
+    @Option(
+            names = "--env",
+            paramLabel = "APPLICATION/NAME",
+            description = "restrict the token to this environment of --role (default: of the role *)")
+    private Optional<String> environment = Optional.empty();
 
     @Option(names = "--read-only", description = "restrict the token to read-only requests")
     private boolean readOnly;
@@ -140,8 +149,22 @@ public final class TokenVerb extends OwnerVerb {
                         principal,
                         Ttl.parse(ttl.orElse("12h")).toSeconds(),
                         Optional.of(readOnly),
-                        Optional.of(roles),
+                        Optional.of(roles()),
                         forAdmin ? Optional.of(true) : Optional.empty()));
+    }
+
+    private List<String> roles() {
+        if (environment.isEmpty()) {
+            return roles;
+        }
+        var chosen = Environment.ofId(environment.get())
+                .orElseThrow(() -> FailedException.usage(
+                        "Invalid value for --env: '%s'.".formatted(environment.get()),
+                        "It must name an application and its environment.",
+                        "moor token create ci --role red --env shop/staging"));
+        return (roles.isEmpty() ? Stream.of(Role.DEFAULT) : roles.stream().map(Role::new))
+                .map(role -> chosen.role(role).value())
+                .toList();
     }
 
     private ExitCode createCredential(String scope) {
@@ -153,7 +176,7 @@ public final class TokenVerb extends OwnerVerb {
                     example);
         }
         var request = ApiRequest.of(TokenApi.CREATE_CREDENTIAL)
-                .with(new TokenApi.CredentialRequest(named("create", example), scope, Optional.of(roles)));
+                .with(new TokenApi.CredentialRequest(named("create", example), scope, Optional.of(roles())));
         var answer = send(request);
         answer.orFail("Cannot create the credential.", "Run 'moor help token' for usage.");
         answer(answer.json());

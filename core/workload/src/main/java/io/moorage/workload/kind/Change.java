@@ -3,6 +3,7 @@ package io.moorage.workload.kind;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.Stable;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.spec.Admission;
@@ -44,8 +45,10 @@ public record Change(
         ParameterProblem.find(spec).ifPresent(problem -> {
             throw new RejectedException(422, problem.message());
         });
-        var admission = Admission.of(
-                turn.caller().confiningDefaultRole(confines), spec.withIdentity(role, spec.user()), Optional.empty());
+        // An environment's user does not depend on the age of the workload.
+        var caller =
+                Environment.of(role).isPresent() ? turn.caller() : turn.caller().confiningDefaultRole(confines);
+        var admission = Admission.of(caller, spec.withIdentity(role, spec.user()), Optional.empty());
         if (admission.rejection().isPresent()) {
             throw new RejectedException(403, admission.rejection().get());
         }

@@ -3,6 +3,7 @@ package io.moorage.workload.spec;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.Internal;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.RoleUser;
@@ -32,7 +33,9 @@ public final class TaskUsers {
         var assigned = stored.filter(TaskUsers::namesRole).map(ImageUser::onHost);
         var fallback = assigned.filter(user -> caller.isRoleUser(role, user))
                 .or(() -> caller.defaultUser(role))
-                .or(() -> assigned.map(user -> RoleUser.of(role)));
+                .or(() -> Optional.of(role)
+                        .filter(any -> assigned.isPresent() || confinesEnvironment(role, given))
+                        .map(RoleUser::of));
         var roleId = fallback.flatMap(RoleUser::id);
         if (given.image().isPresent() && given.user().equals(Optional.of(ImageUser.REQUEST))) {
             // Without a default user, nothing replaces the image's.
@@ -61,6 +64,13 @@ public final class TaskUsers {
             }
         }
         return name.isPresent() ? given.user() : fallback;
+    }
+
+    /** A definition that asks for confinement in the default role gets it in an environment too. */
+    private static boolean confinesEnvironment(Role role, TaskSpec given) {
+        return given.options().confined()
+                && given.image().isEmpty()
+                && Environment.of(role).isPresent();
     }
 
     /** A user that the launch policy grants runs unconfined. An operator's update keeps the confinement if it can. */

@@ -13,6 +13,8 @@ import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.EntryPort;
 import io.moorage.service.model.Exposure;
 import io.moorage.service.model.Networking;
+import io.moorage.workload.child.Owner;
+import io.moorage.workload.spec.Origin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,7 +100,18 @@ final class AppAddresses {
                 app.id().value(),
                 definition.roles().role(),
                 definition.options().visibleTo(),
-                ports);
+                ports,
+                application(definition));
+    }
+
+    /** A source without an owner becomes the application of that name when it is run again. */
+    private static Optional<String> application(AppDefinition app) {
+        return app.spec()
+                .options()
+                .origin()
+                .flatMap(Origin::source)
+                .map(source -> Owner.ofSource(source).map(Owner::id).orElse(source))
+                .filter(id -> id.length() <= ServiceAddresses.NAME_LENGTH_MAX);
     }
 
     /** An agent without a fault domain is in the masters' region, as an instance's host and as a caller. */

@@ -5,6 +5,7 @@ import io.moorage.agent.daemon.volumes.copy.MoveSender;
 import io.moorage.agent.daemon.volumes.copy.VolumeDirectories;
 import io.moorage.agent.daemon.volumes.restic.SnapshotRepository;
 import io.moorage.agent.engine.volumes.LocalCopy;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.link.volume.VolumeSource;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -74,6 +75,10 @@ final class VolumeJobs {
         var staged = store.staging(copy).resolve(SnapshotRepository.DATA);
         try {
             fill(copy, staged, data -> remote.restore().into(copy.volume(), snapshot, data));
+            if (Environment.of(copy.volume().role()).isPresent()
+                    && !snapshot.volumeId().equals(copy.volume().id())) {
+                CopiedOwners.replace(staged, copy.volume().role());
+            }
             // Only root can move a read-only directory.
             int mode = (int) Files.getAttribute(staged, MODE);
             Files.setAttribute(staged, MODE, mode | OWNER_WRITE);

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The services' addresses as last received from a leader. They stay while no leader is connected. Thread-safe. */
 public final class AddressBook {
@@ -57,9 +58,9 @@ public final class AddressBook {
         return services;
     }
 
-    /** Returns a service if it exists and tasks of the role may see it. */
+    /** Returns the service that a name means to tasks of the role, if they may see it. */
     public Optional<ServiceAddresses> find(String name, Role reader) {
-        return services.map(all -> all.get(name)).filter(service -> service.isVisibleTo(reader));
+        return services.flatMap(all -> ServiceAddresses.resolve(name, reader, id -> Optional.ofNullable(all.get(id))));
     }
 
     /**
@@ -70,13 +71,9 @@ public final class AddressBook {
         return find(name, reader)
                 .map(service -> ServiceHostName.of(name)
                         .filter(host -> names)
-                        .map(host -> new ServiceAddresses(
-                                name,
-                                service.role(),
-                                service.visibleTo(),
-                                service.ports().stream()
-                                        .map(port -> byName(port, host))
-                                        .toList()))
+                        .map(host -> service.withPorts(service.ports().stream()
+                                .map(port -> byName(port, host))
+                                .toList()))
                         .orElse(service));
     }
 
@@ -88,8 +85,8 @@ public final class AddressBook {
     }
 
     /**
-     * Adds a listener for the names of added, changed and removed services. It is also called for the first complete
-     * list, even an empty one, and must not block.
+     * Adds a listener for the names of added, changed and removed services, and for the original IDs of such copies. It is
+     * also called for the first complete list, even an empty one, and must not block.
      */
     public void listen(Consumer<Set<String>> listener) {
         listeners.add(listener);
@@ -118,6 +115,11 @@ public final class AddressBook {
             names.add(service.name());
         }
         names.removeIf(name -> Objects.equals(before.get(name), next.get(name)));
+        for (var name : List.copyOf(names)) {
+            Stream.of(before, next)
+                    .flatMap(all -> Stream.ofNullable(all.get(name)))
+                    .forEach(service -> service.originalId().ifPresent(names::add));
+        }
         services = Optional.of(Collections.unmodifiableMap(next));
         if (first || !names.isEmpty()) {
             listeners.forEach(listener -> listener.accept(Set.copyOf(names)));

@@ -6,10 +6,13 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.tenancy.Environment;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +66,17 @@ public final class FileUpdates {
         boolean names = !"false".equals(container.environment().get(NameService.VARIABLE));
         return name ->
                 role.flatMap(reader -> names ? addresses.findForTemplate(name, reader) : addresses.find(name, reader));
+    }
+
+    /** Returns the IDs of the services that these names in a container's files can mean. Waits until the agent is connected. */
+    public Set<String> idsOf(ContainerId container, Set<String> names) {
+        var ids = new HashSet<>(names);
+        engine.join()
+                .roles()
+                .apply(container)
+                .flatMap(Environment::of)
+                .ifPresent(environment -> names.forEach(name -> ids.add(environment.copyId(name))));
+        return ids;
     }
 
     public FileRefresher refresher() {

@@ -15,6 +15,7 @@ import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.discovery.ServiceHostName;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.api.tenancy.ServiceProtection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -213,7 +214,11 @@ public final class NameService implements TaskNames.Source {
             this.container = container;
             this.id = container.containerId();
             this.role = role;
-            this.app = Optional.ofNullable(container.environment().get(APP_ID));
+            // A task knows its own service by the ID in the files.
+            this.app = Optional.ofNullable(container.environment().get(APP_ID))
+                    .map(own -> Environment.of(role)
+                            .flatMap(environment -> environment.originalId(own))
+                            .orElse(own));
             this.aliases = Aliases.of(container.settings().image(), app.orElse(""));
         }
 

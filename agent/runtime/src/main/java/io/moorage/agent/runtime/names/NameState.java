@@ -232,7 +232,7 @@ final class NameState {
 
     private void computeViews() throws IOException {
         var services = book.services();
-        views = ServiceViews.of(services.orElse(Map.of()).values(), roles(), virtual, book.region());
+        views = ServiceViews.of(services.orElse(Map.of()), roles(), virtual, book.region());
         viewed = services;
     }
 

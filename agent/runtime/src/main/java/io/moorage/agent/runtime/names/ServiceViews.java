@@ -38,10 +38,10 @@ record ServiceViews(
     /** Together with the virtual addresses, these must fit the forwarder's BPF map. */
     static final int STABLE_PORTS_MAX = 65_536;
 
-    static ServiceViews of(Collection<ServiceAddresses> all, Set<Role> roles, VirtualAddresses virtual, String region)
+    static ServiceViews of(Map<String, ServiceAddresses> all, Set<Role> roles, VirtualAddresses virtual, String region)
             throws IOException {
         var visible = new HashMap<String, ServiceAddresses>();
-        var smallestFirst = all.stream()
+        var smallestFirst = all.values().stream()
                 .filter(service -> stablePorts(service) > 0 && roles.stream().anyMatch(service::isVisibleTo))
                 .sorted(Comparator.comparingInt(ServiceViews::stablePorts).thenComparing(ServiceAddresses::name))
                 .toList();
@@ -63,8 +63,9 @@ record ServiceViews(
             var address = assigned.get(name);
             if (address != null) {
                 addresses.forEach((role, view) -> {
-                    if (service.isVisibleTo(role)) {
-                        view.put(name, address);
+                    var names = hostNames(service, role, all);
+                    if (!names.isEmpty()) {
+                        names.forEach(known -> view.put(known, address));
                         var own = allowed.computeIfAbsent(role.value(), first -> new HashSet<>());
                         own.add(address);
                         if (opensOtherPorts(service, role)) {
@@ -89,17 +90,19 @@ record ServiceViews(
         return new ServiceViews(addresses, routes, allowed, queues, near);
     }
 
+    /** Returns the host names by which a role knows a service. An environment knows its copies by the originals' names too. */
+    private static List<String> hostNames(ServiceAddresses service, Role role, Map<String, ServiceAddresses> all) {
+        return Stream.concat(Stream.of(service.name()), service.originalId().stream())
+                .filter(id -> ServiceAddresses.resolve(id, role, exact -> Optional.ofNullable(all.get(exact)))
+                        .filter(found -> found.name().equals(service.name()))
+                        .isPresent())
+                .flatMap(id -> ServiceHostName.of(id).stream())
+                .toList();
+    }
+
     /** A service that is visible to all shows strangers only its declared ports. */
     private static boolean opensOtherPorts(ServiceAddresses service, Role role) {
-        return service.ports().stream().anyMatch(ServiceAddresses.Port::otherPorts)
-                && new ServiceAddresses(
-                                service.name(),
-                                service.role(),
-                                service.visibleTo().stream()
-                                        .filter(listed -> !listed.equals(Role.DEFAULT))
-                                        .toList(),
-                                List.of())
-                        .isVisibleTo(role);
+        return service.ports().stream().anyMatch(ServiceAddresses.Port::otherPorts) && service.isSharedWith(role);
     }
 
     private static int stablePorts(ServiceAddresses service) {

@@ -101,18 +101,18 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
     }
 
     /**
-     * A volume outlives its workload, so a confined process can get one that the default role filled as root. Root keeps its
-     * access. The directory itself changes last, so an interrupted change is repeated.
+     * A volume outlives its workload, so a confined process can get one that the default role filled as root, and an
+     * environment a copy of it. Root keeps its access. The directory itself changes last, so an interrupted change is repeated.
      */
     private static void takeOverFromRoot(Path volume, HostUser owner) throws IOException {
-        if (owner.name().equals(RoleUser.DEFAULT)
+        if ((owner.name().equals(RoleUser.DEFAULT) || RoleUser.isOfEnvironment(owner.name()))
                 && Files.getAttribute(volume, "unix:uid").equals(0)) {
             var chown = new ProcessBuilder("chown", "-hR", "--from=0", owner.name(), volume.toString())
                     .redirectErrorStream(true)
                     .start();
             var output = new String(chown.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (chown.onExit().join().exitValue() != 0) {
-                throw new IOException("cannot give the volume '%s' to the default role's user (%s); set 'user: root'"
+                throw new IOException("cannot give the volume '%s' to the role's user (%s); set 'user: root'"
                         .formatted(volume, output.lines().findFirst().orElse("")));
             }
         }

@@ -99,9 +99,10 @@ final class SecretContainerizer extends ForwardingContainerizer {
     }
 
     private void watch(ContainerConfig config) {
-        var services = config.task().configFiles().values().stream()
+        var names = config.task().configFiles().values().stream()
                 .flatMap(file -> file.services().stream())
                 .collect(Collectors.toSet());
+        var services = updates.idsOf(config.containerId(), names);
         updatable.computeIfPresent(config.containerId(), (id, running) -> {
             updates.refresher().started(id, services);
             return running;

@@ -127,6 +127,30 @@ class NameStateTest {
     }
 
     @Test
+    void shouldLeadTheNamesAndAliasesOfAnEnvironmentToItsOwnCopies() throws IOException {
+        var staging = new Role("red/env.red.staging");
+        var web = new ContainerId("web");
+        var changed = new ArrayList<String>();
+        book.change(List.of(service("/red/db", RED, Role.DEFAULT)), List.of());
+        book.listen(changed::addAll);
+        state.change(web, staging, task -> task.withAliases(new Aliases("db=/red/db", "/red/")));
+        hosts = state.copyHostsFile(web, staging, directory.resolve("original"));
+        assertThat(names()).containsExactly("localhost");
+
+        book.change(List.of(service("/red/db-staging", staging), service("/red/api-staging", staging)), List.of());
+        state.refreshHostsFiles();
+
+        var own = state.addresses(web, staging);
+        assertThat(names()).containsExactly("localhost", "db", "db.red.moorage");
+        assertThat(own.get("db.red.moorage"))
+                .isEqualTo(own.get("db-staging.red.moorage"))
+                .isNotEqualTo(state.addresses(TASK, RED).get("db.red.moorage"));
+        assertThat(state.addresses(TASK, RED)).containsOnlyKeys("api.blue.moorage", "db.red.moorage");
+        assertThat(state.table().orElseThrow().views().get(staging.value())).hasSize(2);
+        assertThat(changed).as("what makes templates render again").contains("/red/db");
+    }
+
+    @Test
     void shouldDeleteTaskFilesThatAPowerLossEmptied() throws IOException {
         Path file;
         try (var files = Files.walk(directory)) {

@@ -148,7 +148,7 @@ public record NamedVolumeRoutes(VolumeViews views) implements Feature {
         if (request.from().isEmpty() && request.snapshot().isPresent()) {
             throw new IllegalArgumentException("'snapshot' needs 'from', the volume that has it.");
         }
-        var original = request.from().map(name -> VolumeLookup.find(call, name));
+        var original = request.from().map(name -> VolumeLookup.original(call, name));
         long sizeMib = request.sizeMib()
                 .or(() -> original.map(NamedVolume::sizeMib))
                 .orElseThrow(() -> new IllegalArgumentException("Specify 'sizeMib' or 'from'."));

@@ -2,6 +2,7 @@ package io.moorage.master.volumes.named;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.link.volume.VolumeSnapshot;
 import io.moorage.master.server.Call;
@@ -38,7 +39,18 @@ public final class VolumeLookup {
         return volume;
     }
 
-    static NamedVolume find(Call<?, ?> call, String name) {
+    /** Returns the volume to copy. An environment can also copy one of its team by ID, or one of the role above it by name. */
+    static NamedVolume original(Call<?, ?> call, String name) {
+        var volumes = call.published().state().decided().volumes();
+        var role = role(call);
+        return volumes.find(name)
+                .or(() -> volumes.find(role, name))
+                .or(() -> volumes.find(Environment.baseOf(role), name))
+                .filter(volume -> call.sight().role(volume.role()) && Environment.mayCopyVolume(volume.role(), role))
+                .orElseGet(() -> find(call, name));
+    }
+
+    private static NamedVolume find(Call<?, ?> call, String name) {
         var volumes = call.published().state().decided().volumes();
         var role = role(call);
         return volumes.find(name)

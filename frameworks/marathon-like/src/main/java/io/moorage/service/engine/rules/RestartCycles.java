@@ -1,7 +1,6 @@
 package io.moorage.service.engine.rules;
 
 import io.moorage.api.ConfigFile;
-import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
@@ -55,13 +54,8 @@ public record RestartCycles(Function<AppId, Optional<AppDefinition>> apps) {
                 .filter(ConfigFile::restarts)
                 .flatMap(file -> file.services().stream())
                 .distinct()
-                .flatMap(name -> AppId.parse(name).flatMap(apps).stream())
-                .filter(other -> new ServiceAddresses(
-                                other.id().value(),
-                                other.roles().role(),
-                                other.options().visibleTo(),
-                                List.of())
-                        .isVisibleTo(app.roles().role()))
+                .flatMap(name -> TemplatePorts.resolve(name, app, apps).stream())
+                .flatMap(service -> AppId.parse(service.name()).flatMap(apps).stream())
                 .toList();
     }
 }

@@ -39,19 +39,18 @@ public record TemplatePorts(Function<AppId, Optional<AppDefinition>> apps) {
                         range.line(), range.service(), range.port(), List.of(), List.of(), List.of()))
                 .toList();
         try {
-            new FileTemplate(loops)
-                    .render(
-                            Map.of(),
-                            Map.of(),
-                            name -> AppId.parse(name)
-                                    .flatMap(apps)
-                                    .map(TemplatePorts::withoutInstances)
-                                    .filter(service ->
-                                            service.isVisibleTo(app.roles().role())));
+            new FileTemplate(loops).render(Map.of(), Map.of(), name -> resolve(name, app, apps));
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of("In the template, %s.".formatted(e.getMessage()));
         }
+    }
+
+    /** Returns the service that a name in an app's files means, without its instances. */
+    static Optional<ServiceAddresses> resolve(
+            String name, AppDefinition reader, Function<AppId, Optional<AppDefinition>> apps) {
+        return ServiceAddresses.resolve(
+                name, reader.roles().role(), id -> AppId.parse(id).flatMap(apps).map(TemplatePorts::withoutInstances));
     }
 
     private static ServiceAddresses withoutInstances(AppDefinition app) {
