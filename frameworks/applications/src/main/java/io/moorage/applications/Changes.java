@@ -70,6 +70,28 @@ final class Changes {
                 .toList();
     }
 
+    /** Returns whether a child is work that ends. */
+    static boolean isJob(Child child) {
+        return child.report().path("lifetime").asText().equals("finite")
+                || Part.of(0, (ObjectNode) child.definition()).isJob();
+    }
+
+    /** Returns the running jobs that other parts come after. */
+    static List<String> runningPrerequisites(Status status, Context context) {
+        var running = context.children().stream()
+                .filter(child -> !child.instances().isEmpty()
+                        && isJob(child)
+                        && !child.token().endsWith(ReleaseRun.PREPARATION))
+                .map(Child::name)
+                .toList();
+        var records = new Records(context.records());
+        return running.stream()
+                .filter(name -> status.releases().stream()
+                        .flatMap(release -> records.parts(release.number()).stream())
+                        .anyMatch(part -> part.after().contains(name)))
+                .toList();
+    }
+
     /** Declares the workloads that stay as they are. */
     static void keep(Context context, Predicate<Child> which) {
         context.children().stream().filter(Changes::isPart).filter(which).forEach(context::keep);

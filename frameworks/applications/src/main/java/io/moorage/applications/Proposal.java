@@ -76,6 +76,8 @@ final class Proposal {
     /** Requests the dry runs of the parts that differ from their workloads. */
     Map<Part, Optional<Outcome>> check() {
         var needs = Changes.needs(parts, context);
+        // Their kind refuses a change now, and the release waits for them.
+        Changes.runningPrerequisites(status, context).forEach(needs::remove);
         var existing = holders.stream().map(Part::name).collect(Collectors.toSet());
         var outcomes = new LinkedHashMap<Part, Optional<Outcome>>();
         parts.stream()

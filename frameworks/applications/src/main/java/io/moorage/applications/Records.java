@@ -2,7 +2,9 @@ package io.moorage.applications;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.operator.Context;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +57,18 @@ record Records(Map<String, JsonNode> all) {
         var facts = JsonText.object();
         facts(release).forEachEntry(facts::set);
         all.put("facts/" + release, facts.set(name, value));
+    }
+
+    /** Returns the role in which a release's part runs, or will run. */
+    Role roleOf(int release, Part part, Context context) {
+        var running = context.find(part.name()).flatMap(child -> child.report().optional("role"));
+        return new Role(facts(release)
+                .path("checked")
+                .path(part.name())
+                .optional("role")
+                .or(() -> running)
+                .map(JsonNode::asText)
+                .orElse(context.role().value()));
     }
 
     boolean hasWorked(int release) {

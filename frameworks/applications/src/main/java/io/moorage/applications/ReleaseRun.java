@@ -1,29 +1,16 @@
 package io.moorage.applications;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.Role;
 import io.moorage.workload.json.JsonText;
-import io.moorage.workload.kind.ReportText;
 import io.moorage.workload.mount.VolumeUses;
 import io.moorage.workload.operator.Child;
 import io.moorage.workload.operator.Context;
-import java.time.Duration;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Takes one step of the newest release. Each phase declares all children, and each step is stored before the next one. */
 final class ReleaseRun {
     /** The end of the token of a job that prepares a release. */
     static final String PREPARATION = "-preparation";
-
-    /** How long a part may wait for room before the release fails. */
-    static final Duration BLOCKED_MAX = Duration.ofMinutes(10);
-
-    private static final Duration WATCH = Duration.ofSeconds(3);
 
     private final Application request;
     private final Context context;
@@ -47,12 +34,12 @@ final class ReleaseRun {
             case READING -> read();
             case VALIDATING -> validate();
             case PREPARING -> prepare();
-            case UPDATING, FINISHING -> update();
-            case PRUNING -> prune();
+            case UPDATING, FINISHING -> new UpdatePhases(request, status, release, context).update();
+            case PRUNING -> new UpdatePhases(request, status, release, context).prune();
             case ROLLING_BACK -> new Rollback(request, status, release, context).advance();
             case SUCCEEDED, FAILED, ROLLED_BACK, REPLACED -> release;
         };
-        return status.with(next);
+        return (next.phase() == Release.Phase.FINISHING ? status.withCurrent(number) : status).with(next);
     }
 
     private Release next(Release.Phase phase) {
@@ -78,23 +65,16 @@ final class ReleaseRun {
                         .isPresent()) {
             return adopt();
         }
-        keepAll();
+        var migrations = Changes.runningPrerequisites(status, context);
+        Changes.keep(context, child -> !request.force() || !migrations.contains(child.name()));
+        if (migrations.isEmpty()) {
+            return next(request.archive().isPresent() ? Release.Phase.READING : Release.Phase.VALIDATING);
+        }
         // Stopping a migration halfway could damage its data.
-        var prerequisites = status.releases().stream()
-                .skip(1)
-                .flatMap(earlier -> records.parts(earlier.number()).stream())
-                .flatMap(part -> part.after().stream())
-                .collect(Collectors.toSet());
-        return context.children().stream()
-                .filter(child -> !request.force() && Changes.isPart(child) && prerequisites.contains(child.name()))
-                .filter(child -> child.report().path("lifetime").asText().equals("finite")
-                        && !child.instances().isEmpty())
-                .findFirst()
-                .map(child -> waiting(
-                        "Waiting for %s, which an earlier release has started. Pass --force to go on without it."
-                                .formatted(child.name())))
-                .orElseGet(
-                        () -> next(request.archive().isPresent() ? Release.Phase.READING : Release.Phase.VALIDATING));
+        return waiting((request.force()
+                        ? "Stopping %s."
+                        : "Waiting for %s, which an earlier release has started. To stop it, pass --force.")
+                .formatted(migrations.getFirst()));
     }
 
     private Release adopt() {
@@ -171,23 +151,12 @@ final class ReleaseRun {
         return next(Release.Phase.PREPARING);
     }
 
-    /** Returns the role in which a part runs, or will run. */
-    private Role roleOf(Part part) {
-        var running = context.find(part.name())
-                .map(child -> child.report().path("role").asText(context.role().value()))
-                .orElse(context.role().value());
-        return new Role(records.facts(number)
-                .path("checked")
-                .path(part.name())
-                .path("role")
-                .asText(running));
-    }
-
     private Release prepare() {
         keepAll();
         var parts = records.parts(number);
         var inputs = parts.stream()
-                .map(part -> new Preparations.Input(part.definition(), Proposal.earlier(part, context), roleOf(part)))
+                .map(part -> new Preparations.Input(
+                        part.definition(), Proposal.earlier(part, context), records.roleOf(number, part, context)))
                 .toList();
         var progress = Preparations.advance(inputs, status.pins(), context, release.name() + PREPARATION);
         status = status.withPins(progress.pins());
@@ -201,7 +170,10 @@ final class ReleaseRun {
             var pinned = Proposal.pinned(parts, progress.pins(), context);
             var withSecrets = request.rollbackTo()
                     .map(earlier -> SecretVersions.restore(
-                            pinned, this::roleOf, records.facts(earlier).path("secrets"), context))
+                            pinned,
+                            part -> records.roleOf(number, part, context),
+                            records.facts(earlier).path("secrets"),
+                            context))
                     .orElse(Optional.of(pinned));
             if (withSecrets.isEmpty()
                     || !EnvironmentVolumes.copy(request, records.facts(number).path("checked"), context)) {
@@ -224,179 +196,5 @@ final class ReleaseRun {
         }
         records.putNeeds(needs);
         return next(Release.Phase.UPDATING);
-    }
-
-    private Release update() {
-        var parts = Proposal.toSubmit(request, records.parts(number));
-        var before = records.before().orElse(List.of());
-        var needs = records.needs();
-        var pending = parts.stream()
-                .filter(part -> needs.containsKey(part.name())
-                        && context.find(part.name())
-                                .filter(child -> child.token().equals(release.name()))
-                                .isEmpty())
-                .map(Part::name)
-                .collect(Collectors.toSet());
-        var submissions = new Submissions(request, context, parts, Rollback.handOvers(parts, pending, context));
-        var all = new Update(context, submissions, release.name(), needs, release.ran()).advance(parts);
-        var ran = all.stream()
-                .filter(one -> one.part().isJob()
-                        && one.stage() == Update.Stage.DONE
-                        && needs.containsKey(one.part().name()))
-                .map(one -> one.part().name())
-                .toList();
-        var updated = release.withNames(ran, List.of(), List.of());
-        if (context.refusal().isPresent()) {
-            return Rollback.begin(
-                    status, updated, Failure.of("Its " + context.refusal().get()), context);
-        }
-        if (release.phase() == Release.Phase.FINISHING) {
-            return finish(updated, all);
-        }
-        var decisive = new DecisiveParts(parts, needs, before);
-        var failed = all.stream()
-                .filter(one -> one.stage() == Update.Stage.FAILED && decisive.canFail(one.part()))
-                .findFirst();
-        if (failed.isPresent()) {
-            return Rollback.begin(status, updated, failed.get().failure(), context);
-        }
-        var open = all.stream()
-                .filter(one -> one.stage() == Update.Stage.PENDING
-                        || (one.stage() != Update.Stage.DONE && decisive.isAwaited(one.part())))
-                .toList();
-        return open.isEmpty() ? watch(updated, all, before) : awaitParts(updated, open, all.size());
-    }
-
-    private Release awaitParts(Release updated, List<Update.Progress> open, int total) {
-        var first = open.stream()
-                .filter(one ->
-                        one.stage() != Update.Stage.PENDING || !one.message().isEmpty())
-                .min(Comparator.comparing(Update.Progress::stage))
-                .orElse(open.getFirst());
-        boolean blocked = first.stage() == Update.Stage.BLOCKED && release.phase() == Release.Phase.UPDATING;
-        var message = first.stage() == Update.Stage.ON_HOLD
-                ? first.message()
-                : "%d of %s done. Waiting for %s. %s"
-                        .formatted(
-                                total - open.size(),
-                                ReportText.count(total, "part"),
-                                first.part().name(),
-                                Failure.sentence(first.message()))
-                        .strip();
-        var next = updated.waiting(
-                message,
-                first.stage() == Update.Stage.ON_HOLD,
-                blocked ? first.part().name() : "",
-                context.now());
-        if (blocked && hasLasted(next, BLOCKED_MAX)) {
-            var cause = "it could not start for %d minutes. %s".formatted(BLOCKED_MAX.toMinutes(), first.message());
-            return Rollback.begin(
-                    status,
-                    updated,
-                    new Update.Progress(first.part(), Update.Stage.FAILED, cause, first.child()).failure(),
-                    context);
-        }
-        return next;
-    }
-
-    private boolean hasLasted(Release marked, Duration duration) {
-        var left = Duration.between(context.now(), marked.markedAt().plus(duration));
-        if (left.isPositive()) {
-            context.askAgainAfter(left);
-        }
-        return !left.isPositive();
-    }
-
-    /** An update proves its instances before it ends. A new service without a check is ready as soon as it runs, so it is watched here. */
-    private Release watch(Release updated, List<Update.Progress> all, List<Part> before) {
-        var known = before.stream().map(Part::name).collect(Collectors.toSet());
-        var tasks = all.stream()
-                .filter(one -> one.part().hasPathId())
-                .filter(one -> request.watch().isPresent()
-                        || (!known.contains(one.part().name()) && !isChecked(one.part())))
-                .flatMap(one -> one.child().filter(child -> child.token().equals(release.name())).stream())
-                .flatMap(child -> child.instances().stream())
-                .map(instance -> instance.task().value())
-                .toList();
-        var next = updated.waiting("Watching the new instances.", false, "tasks " + tasks.hashCode(), context.now());
-        if (!tasks.isEmpty() && !hasLasted(next, request.watch().orElse(WATCH))) {
-            return next;
-        }
-        var parts = records.parts(number);
-        var secrets = SecretVersions.inUse(parts, this::roleOf, context);
-        if (secrets.isEmpty()) {
-            return next;
-        }
-        records.putFact(number, "secrets", secrets.get());
-        records.putParts(
-                number,
-                parts.stream()
-                        .map(part -> part.withImages(context.find(part.name())
-                                .filter(part::matches)
-                                .map(Part::imagesOf)
-                                .orElse(part.images())))
-                        .toList());
-        records.removeBefore();
-        status = status.withCurrent(number);
-        return updated.in(Release.Phase.FINISHING, "", context.now());
-    }
-
-    private static boolean isChecked(Part part) {
-        return Stream.of("health", "ready", "port")
-                        .flatMap(field -> part.definition().findValues(field).stream())
-                        .anyMatch(value -> !value.isBoolean())
-                && !part.definition().path("health").asText().matches("false|none|off");
-    }
-
-    private Release finish(Release updated, List<Update.Progress> all) {
-        var open = all.stream()
-                .filter(one -> one.stage() != Update.Stage.DONE && one.stage() != Update.Stage.FAILED)
-                .toList();
-        if (!open.isEmpty()) {
-            return awaitParts(updated, open, all.size());
-        }
-        var failed =
-                all.stream().filter(one -> one.stage() == Update.Stage.FAILED).findFirst();
-        if (failed.isPresent()) {
-            return Rollback.begin(status, updated, failed.get().failure(), context);
-        }
-        var spared = request.rollbackTo()
-                .map(earlier -> Part.texts(records.facts(earlier).path("obsolete")))
-                .orElse(List.of());
-        var obsolete = Changes.obsolete(records.parts(number), context).stream()
-                .collect(Collectors.partitioningBy(
-                        child -> request.prune()
-                                && !spared.contains(child.name())
-                                && !(request.rollbackTo().isPresent() && isJob(child)),
-                        Collectors.mapping(Child::name, Collectors.toList())));
-        var kept = obsolete.getOrDefault(false, List.of());
-        var list = JsonText.array();
-        kept.forEach(list::add);
-        records.putFact(number, "obsolete", list);
-        return updated.withNames(updated.ran(), obsolete.getOrDefault(true, List.of()), kept)
-                .in(Release.Phase.PRUNING, "", context.now());
-    }
-
-    static boolean isJob(Child child) {
-        return child.report().path("lifetime").asText().equals("finite")
-                || Part.of(0, (ObjectNode) child.definition()).isJob();
-    }
-
-    private Release prune() {
-        var kept = new HashSet<>(Part.texts(records.facts(number).path("obsolete")));
-        records.parts(number).forEach(part -> kept.add(part.name()));
-        Changes.keep(context, child -> kept.contains(child.name()));
-        return context.children().stream()
-                .filter(child -> !kept.contains(child.name()))
-                .findFirst()
-                .map(child -> waiting("Removing %s.".formatted(child.name())))
-                .orElseGet(() -> release.in(Release.Phase.SUCCEEDED, result(), context.now()));
-    }
-
-    private String result() {
-        return request.rollbackTo()
-                .map(earlier -> "Returned to release %d. Jobs and data are not rolled back.%s"
-                        .formatted(earlier, SecretVersions.describe(records.parts(number))))
-                .orElse("");
     }
 }

@@ -40,7 +40,7 @@ record Rollback(Application request, Status status, Release release, Context con
 
     private static String jobs(Release release, Context context) {
         var started = context.children().stream()
-                .filter(child -> child.token().equals(release.name()) && child.exists() && ReleaseRun.isJob(child))
+                .filter(child -> child.token().equals(release.name()) && child.exists() && Changes.isJob(child))
                 .map(Child::name);
         var jobs = Stream.concat(release.ran().stream(), started).distinct().toList();
         return jobs.isEmpty()
@@ -99,7 +99,7 @@ record Rollback(Application request, Status status, Release release, Context con
         }
         // New services serve until the earlier ones are back. Jobs stay, with their logs.
         Predicate<Child> stays = child ->
-                names.contains(child.name()) || (ReleaseRun.isJob(child) && child.exists() && Changes.isPart(child));
+                names.contains(child.name()) || (Changes.isJob(child) && child.exists() && Changes.isPart(child));
         Changes.keep(context, stays);
         if (!context.children().stream().allMatch(stays)) {
             return release;
