@@ -10,6 +10,7 @@ const status = (secret: Secret): string => (secret.keyAvailable ? 'ok' : 'key mi
 const COLUMNS: Column<Secret>[] = [
   { id: 'name', title: 'Name', value: (secret) => secret.name, cell: (secret) => <strong>{secret.name}</strong> },
   { ...roleColumn, value: (secret) => secret.role },
+  { id: 'version', title: 'Version', numeric: true, value: (secret) => secret.version },
   { id: 'status', title: 'Status', value: status, cell: (secret) => <Badge tone={secret.keyAvailable ? 'good' : 'bad'}>{status(secret)}</Badge> },
   timeColumn('updatedAt', 'Updated', (secret) => secret.updatedAt),
 ];

@@ -5,6 +5,7 @@ import java.util.Optional;
 /**
  * The name of a secret, and of one entry if the secret has several.
  *
+ * @param name {@code NAME} for the newest version, or {@code NAME@3} for exactly that one
  * @param inline the value of a Mesos secret of type VALUE, which the master encrypts on receipt; plugins leave it empty
  * @param onChange if present, a running task follows the secret, and this happens when the value changes
  * @param token if present, this names no stored secret, but the directory of a {@link TaskToken}
@@ -16,12 +17,6 @@ public record SecretReference(
         Optional<Blob> inline,
         Optional<ConfigFile.OnChange> onChange,
         Optional<TokenScope> token) {
-    /** The task label that, if it is {@code true}, has the master create missing secrets with random values. */
-    public static final String GENERATE_LABEL = "moorage.generate-secrets";
-
-    /** The start of the names of the secrets that {@link #GENERATE_LABEL} creates. */
-    public static final String GENERATED_PREFIX = "generated/";
-
     public SecretReference {
         onChange = onChange == null ? Optional.empty() : onChange;
         token = token == null ? Optional.empty() : token;

@@ -100,7 +100,7 @@ public final class SecretRules {
                                         "The inline secrets exceed %d bytes. Use type REFERENCE."
                                                 .formatted(INLINE_BYTES_MAX)),
                                 unless(hasImage || task.pullSecret().isEmpty(), "Pull credentials need an image.")),
-                        references.stream().map(reference -> nameProblem(reference.name())),
+                        references.stream().map(reference -> referenceProblem(reference.name())),
                         references.stream().map(reference -> onChangeProblem(task, reference)),
                         task.secrets().keySet().stream().map(SecretRules::variableProblem),
                         task.secretFiles().keySet().stream().map(path -> fileProblem(path, hasImage)))
@@ -115,10 +115,11 @@ public final class SecretRules {
         if (secret.inline().isPresent() || task.pullSecret().equals(Optional.of(secret))) {
             return Optional.of("An inline secret or pull credentials cannot have 'onChange'.");
         }
-        return onChangeProblem(
-                secret.onChange().get(),
-                task.secrets().containsValue(secret),
-                task.executor().filter(ExecutorInfo::custom).isPresent());
+        return pinProblem(secret.name(), "onChange")
+                .or(() -> onChangeProblem(
+                        secret.onChange().get(),
+                        task.secrets().containsValue(secret),
+                        task.executor().filter(ExecutorInfo::custom).isPresent()));
     }
 
     /**

@@ -49,7 +49,8 @@ public final class SettingVariables {
                                 .filter(seconds -> seconds.matches("[0-9]{1,9}"))
                                 .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds))),
                         false,
-                        Optional.empty()));
+                        Optional.empty(),
+                        List.of()));
     }
 
     public static ImageSettings readImage(UnaryOperator<String> variables) {

@@ -44,7 +44,7 @@ public record TaskModel(String path, ModelSource source, Optional<String> secret
                 || path.startsWith(".moorage")) {
             return Optional.of("The path must name a new directory, such as weights, without '.' or '..' segments.");
         }
-        return source.problem().or(() -> secret.flatMap(SecretRules::nameProblem));
+        return source.problem().or(() -> secret.flatMap(SecretRules::referenceProblem));
     }
 
     /** Returns why a task cannot have its models, as a sentence. */

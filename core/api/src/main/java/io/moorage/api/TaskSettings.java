@@ -2,6 +2,7 @@ package io.moorage.api;
 
 import io.moorage.api.format.Compatible;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  *     grace period only while other tasks run
  * @param confined whether a task of a default role is protected like a team's, if its agent can do so
  * @param routedPort the host port to which routes lead, which ingresses may reach although the task is protected
+ * @param generatedSecrets the names of the task's secrets that the master creates with a random value if they do not exist
  * @since 0.6
  */
 @Experimental(since = "0.6")
@@ -24,12 +26,17 @@ public record TaskSettings(
         boolean killsLeftovers,
         Optional<Duration> shutdownGrace,
         boolean confined,
-        Optional<Integer> routedPort) {
+        Optional<Integer> routedPort,
+        List<String> generatedSecrets) {
     public static final TaskSettings NONE = of(ImageSettings.NONE, false);
+
+    public TaskSettings {
+        generatedSecrets = generatedSecrets == null ? List.of() : List.copyOf(generatedSecrets);
+    }
 
     public static TaskSettings of(ImageSettings image, boolean confined) {
         return new TaskSettings(
-                image, Optional.empty(), Optional.empty(), false, Optional.empty(), confined, Optional.empty());
+                image, Optional.empty(), Optional.empty(), false, Optional.empty(), confined, Optional.empty(), List.of());
     }
 
     /** Returns the field of a task, or {@link #NONE}. Agents use {@code ContainerConfig.settings} instead. */
@@ -38,25 +45,30 @@ public record TaskSettings(
     }
 
     public TaskSettings withImage(ImageSettings other) {
-        return new TaskSettings(other, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort);
+        return new TaskSettings(other, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort, generatedSecrets);
     }
 
     public TaskSettings withImageResolution(ImageResolution other) {
         return new TaskSettings(
-                image, Optional.of(other), keptData, killsLeftovers, shutdownGrace, confined, routedPort);
+                image, Optional.of(other), keptData, killsLeftovers, shutdownGrace, confined, routedPort, generatedSecrets);
     }
 
     public TaskSettings withKeptData(KeptDataRequest other) {
         return new TaskSettings(
-                image, imageResolution, Optional.of(other), killsLeftovers, shutdownGrace, confined, routedPort);
+                image, imageResolution, Optional.of(other), killsLeftovers, shutdownGrace, confined, routedPort, generatedSecrets);
     }
 
     public TaskSettings withRoutedPort(Optional<Integer> port) {
-        return new TaskSettings(image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, port);
+        return new TaskSettings(image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, port, generatedSecrets);
     }
 
     /** Returns a copy with another {@link #killsLeftovers} and {@link #shutdownGrace}. */
     public TaskSettings withStop(boolean kills, Optional<Duration> grace) {
-        return new TaskSettings(image, imageResolution, keptData, kills, grace, confined, routedPort);
+        return new TaskSettings(image, imageResolution, keptData, kills, grace, confined, routedPort, generatedSecrets);
+    }
+
+    public TaskSettings withGeneratedSecrets(List<String> names) {
+        return new TaskSettings(
+                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort, names);
     }
 }

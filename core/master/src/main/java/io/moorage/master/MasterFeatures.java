@@ -573,7 +573,7 @@ final class MasterFeatures {
                 new VolumeRoutes(context, volumes),
                 new NamedVolumeRoutes(namedVolumes),
                 new DrainPlanRoute(namedVolumes),
-                new SecretRoutes(context, secrets, certificates),
+                new SecretRoutes(context, secrets, certificates, membership::otherCapabilities),
                 certificates,
                 automaticCertificates.start(),
                 new KeyRotation(context, secrets),

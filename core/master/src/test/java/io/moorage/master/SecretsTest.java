@@ -8,6 +8,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SecretsTest {
     private static final String ROOT = "/moorage/v1/secrets";
+    private static final String VERSIONS = "/moorage/v1/secret-versions";
     private static final String ROTATE = "/moorage/v1/secret-key/rotate";
     private static final String BODY = "{\"value\":\"hunter2\"}";
 
@@ -60,7 +62,10 @@ class SecretsTest {
             expect(403, red, "PUT", "/theirs?role=blue", BODY);
             expect(403, red, "DELETE", "/theirs?role=blue", "");
             expect(403, red, "DELETE", "/absent?role=blue", "");
-            for (var path : List.of("/", "/a%20b", "/.a", "/a?role=-")) {
+            assertThat(red.json(VERSIONS + "/db/pw").getInteger("version")).isEqualTo(1);
+            assertThat(red.ask("GET", VERSIONS + "/theirs?role=blue", "").statusCode()).isEqualTo(404);
+            assertThat(red.ask("POST", VERSIONS + "/theirs?role=blue", "{\"to\":1}").statusCode()).isEqualTo(404);
+            for (var path : List.of("/", "/a@1", "/a%20b", "/.a", "/a?role=-")) {
                 expect(400, red, "PUT", path, BODY);
             }
             for (var body : List.of(
@@ -239,7 +244,7 @@ class SecretsTest {
     @Test
     void shouldGiveAnAgentOnlyTheSecretsOfItsTask() throws IOException {
         var reference = new SecretReference("db", Optional.of("pw"));
-        try (var master = RunningMaster.start(data, Map.of("f", launching(reference, Map.of())));
+        try (var master = RunningMaster.start(data, Map.of("f", launching(reference, List.of())));
                 var agent = FakeAgent.current(master.port(), "a", Asker.OF_AGENT)) {
             var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
             expect(200, Asker.nobody(master), "PUT", "/db", BODY);
@@ -267,7 +272,7 @@ class SecretsTest {
     @Test
     void shouldGenerateASecretOnceAndKeepAValueThatIsSet() throws IOException {
         var reference = new SecretReference("generated/c/key", Optional.empty());
-        var framework = launching(reference, Map.of(SecretReference.GENERATE_LABEL, "true"));
+        var framework = launching(reference, List.of(reference.name()));
         try (var master = RunningMaster.start(data, Map.of("f", framework));
                 var agent = FakeAgent.current(master.port(), "a", Asker.OF_AGENT)) {
             var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
@@ -286,19 +291,77 @@ class SecretsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"generated/c/key,false", "db,true"})
-    void shouldGenerateNothingWithoutBothTheLabelAndThePrefix(String name, String label) throws IOException {
+    @CsvSource({"generated/c/key,other,it does not exist", "db@1,db@1,version 1 does not exist"})
+    void shouldGenerateOnlyTheNewestVersionOfARequestedSecret(String name, String generated, String problem)
+            throws IOException {
         var reference = new SecretReference(name, Optional.empty());
-        var framework = launching(reference, Map.of(SecretReference.GENERATE_LABEL, label));
+        var framework = launching(reference, List.of(generated));
         try (var master = RunningMaster.start(data, Map.of("f", framework));
                 var agent = FakeAgent.current(master.port(), "a", Asker.OF_AGENT)) {
             var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
 
-            assertThat(resolve(agent, task, reference).problem()).contains("it does not exist");
+            assertThat(resolve(agent, task, reference).problem()).contains(problem);
         }
     }
 
-    private static TestFramework launching(SecretReference reference, Map<String, String> labels) {
+    @Test
+    void shouldGiveATaskExactlyTheVersionThatItNames() throws IOException {
+        var reference = new SecretReference("db@2", Optional.empty());
+        try (var master = RunningMaster.start(data, Map.of("f", launching(reference, List.of())));
+                var agent = FakeAgent.current(master.port(), "a", Asker.OF_AGENT)) {
+            var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
+            var caller = Asker.nobody(master);
+            set(caller, "one", "one");
+            assertThat(resolve(agent, task, reference).problem()).contains("'db'", "version 2 does not exist");
+
+            set(caller, "two", "three");
+            assertThat(resolve(agent, task, reference).values()).containsExactly(Blob.utf8("two"));
+
+            expect(200, caller, "DELETE", "/db", "");
+            set(caller, "four", "five");
+            assertThat(resolve(agent, task, reference).problem())
+                    .contains("version 2 is no longer kept", "'moor secret history db'");
+        }
+    }
+
+    @Test
+    void shouldRollBackToAVersionWhoseFirstKeyIsRetired() throws IOException {
+        String retired;
+        try (var master = RunningMaster.start(data, Map.of())) {
+            var caller = Asker.nobody(master);
+            retired = rotate(caller);
+            set(caller, "one", "two");
+            rotate(caller);
+            Await.until(
+                    "all versions have the new key",
+                    () -> caller.json(ROOT).getJsonObject("key").getInteger("pending") == 0);
+        }
+        Files.delete(data.resolve("secret-keys/%s.key".formatted(retired)));
+
+        var reference = new SecretReference("db", Optional.empty());
+        try (var master = RunningMaster.start(data, Map.of("f", launching(reference, List.of())));
+                var agent = FakeAgent.current(master.port(), "a", Asker.OF_AGENT)) {
+            var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
+            var caller = Asker.nobody(master);
+
+            assertThat(caller.ask("POST", VERSIONS + "/db", "{\"to\":1}").statusCode()).isEqualTo(200);
+
+            assertThat(resolve(agent, task, reference).values()).containsExactly(Blob.utf8("one"));
+            assertThat(caller.json(VERSIONS + "/db").getJsonArray("versions"))
+                    .extracting(version -> ((JsonObject) version).getInteger("version"))
+                    .containsExactly(3, 2, 1);
+            assertThat(caller.ask("POST", VERSIONS + "/db", "{\"to\":9}").statusCode()).isEqualTo(409);
+            assertThat(caller.ask("POST", VERSIONS + "/other", "{\"to\":1}").statusCode()).isEqualTo(404);
+        }
+    }
+
+    private static void set(Asker caller, String... values) {
+        for (var value : values) {
+            expect(200, caller, "PUT", "/db", JsonObject.of("value", value).encode());
+        }
+    }
+
+    private static TestFramework launching(SecretReference reference, List<String> generated) {
         return new TestFramework("f", "/f").answering(delivery -> {
             if (!(delivery.event() instanceof SchedulerEvent.Offers offers)) {
                 return Batch.NOTHING;
@@ -306,7 +369,7 @@ class SecretsTest {
             var offer = offers.offers().getFirst();
             var task = TestFramework.task("t", offer.agentId(), Asker.OF_AGENT, "true").toBuilder()
                     .secrets(new TreeMap<>(Map.of("PW", reference)))
-                    .labels(new TreeMap<>(labels))
+                    .settings(TaskSettings.NONE.withGeneratedSecrets(generated))
                     .build();
             return Batch.of(new SchedulerCall.Accept(
                     List.of(offer.id()), List.of(new SchedulerCall.Launch(List.of(task))), Filters.NONE));

@@ -3,6 +3,8 @@ package io.moorage.simulation;
 import io.moorage.api.AgentId;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExecutorInfo;
+import io.moorage.api.Role;
+import io.moorage.api.SecretRules;
 import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.engine.change.SecretId;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Holds back an agent's containers until the master has sent their secrets. Simulated values are not encrypted. */
 final class SimSecrets {
@@ -41,14 +42,19 @@ final class SimSecrets {
         var values = new SecretAccess(state, agentId)
                 .requester(request).stream()
                         .flatMap(task -> request.references().stream()
-                                .map(reference -> new SecretId(task.role(), reference.name())))
-                        .flatMap(id ->
-                                Stream.ofNullable(state.decided().secrets().get(id)))
-                        .map(StoredSecret::ciphertext)
+                                .flatMap(reference -> version(state, task.role(), reference.name()).stream()))
+                        .map(StoredSecret.Version::ciphertext)
                         .toList();
         return values.size() == request.references().size()
                 ? new ToAgent.SecretValues(request.requestId(), values, "")
                 : new ToAgent.SecretValues(request.requestId(), List.of(), "Waiting for secrets.");
+    }
+
+    private static Optional<StoredSecret.Version> version(ClusterState state, Role role, String reference) {
+        var id = new SecretId(role, SecretRules.withoutVersion(reference));
+        return Optional.ofNullable(state.decided().secrets().get(id))
+                .flatMap(secret -> secret.version(
+                        SecretRules.version(reference).orElse(secret.newest().number())));
     }
 
     void launch(ContainerConfig config) {

@@ -32,8 +32,10 @@ class SecretUpdateWorldsTest {
         pool.cluster.runUntil(
                 "the secret is stored",
                 Duration.ofMinutes(1),
-                () -> secret.equals(
-                        pool.cluster.master().image().decided().secrets().get(ID)));
+                () -> Optional.ofNullable(
+                                pool.cluster.master().image().decided().secrets().get(ID))
+                        .filter(stored -> stored.ciphertext().equals(secret.ciphertext()))
+                        .isPresent());
     }
 
     private static List<String> values(SharedPool pool) {

@@ -185,7 +185,7 @@ class ProtectionTest {
                 .allSatisfy(task -> assertThat(task.info().secretFiles())
                         .containsEntry(
                                 file,
-                                new SecretReference(SecretReference.GENERATED_PREFIX + "c/" + file, Optional.empty())));
+                                new SecretReference("generated/c/" + file, Optional.empty())));
     }
 
     @ParameterizedTest

@@ -4,7 +4,7 @@ import static io.moorage.engines.EngineHost.PATH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.HealthCheck;
-import io.moorage.api.SecretReference;
+import io.moorage.api.TaskSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -66,7 +66,7 @@ class TemplateFeaturesTest {
 
         assertThat(engine.host.live()).hasSize(3).allSatisfy(task -> {
             assertThat(task.info().secretFiles().get("toy.key").name()).isEqualTo("generated/c/toy.key");
-            assertThat(task.info().labels()).containsEntry(SecretReference.GENERATE_LABEL, "true");
+            assertThat(TaskSettings.of(task.info()).generatedSecrets()).containsExactly("generated/c/toy.key");
         });
     }
 
@@ -78,7 +78,7 @@ class TemplateFeaturesTest {
 
         var task = engine.task("head-0").info();
         assertThat(task.secretFiles().get("toy.key").name()).isEqualTo("own");
-        assertThat(task.labels()).doesNotContainKey(SecretReference.GENERATE_LABEL);
+        assertThat(TaskSettings.of(task).generatedSecrets()).isEmpty();
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.mesh.MeshPeer;
 import io.moorage.link.volume.NamedVolume;
@@ -276,9 +277,15 @@ public sealed interface DurableChange extends Change {
     @TypeName("SecretSet")
     record SecretSet(StoredSecret secret) implements DurableChange {}
 
-    /** A secret was removed. */
+    /** A secret was removed with all its versions. */
     @TypeName("SecretRemoved")
-    record SecretRemoved(SecretId id) implements DurableChange {}
+    record SecretRemoved(
+            SecretId id,
+            @Compatible("A master of 0.5 has no versions.") Optional<Integer> lastVersion) implements DurableChange {
+        public SecretRemoved {
+            lastVersion = lastVersion == null ? Optional.empty() : lastVersion;
+        }
+    }
 
     /** The launch policy, ACLs or credentials were replaced. */
     @TypeName("RulesChanged")

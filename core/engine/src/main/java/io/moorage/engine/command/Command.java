@@ -257,11 +257,22 @@ public sealed interface Command {
     /** Revokes all tokens of a principal, and those of the tasks that it has submitted. */
     record RevokePrincipal(Ticket ticket, String principal) implements Command {}
 
-    /** Stores a secret; if {@code replaces} is present, only while that version is the stored one. */
-    record SetSecret(Ticket ticket, StoredSecret secret, Optional<StoredSecret> replaces, boolean onlyIfAbsent)
+    /** Stores a secret; if {@code replaces} is present, only while that record is the stored one. */
+    record SetSecret(Ticket ticket, StoredSecret secret, Optional<StoredSecret> replaces, Mode mode)
             implements Command {
+        /** How the secret relates to a stored one. */
+        public enum Mode {
+            /** Its value becomes the next version, unless the newest has the same ciphertext. */
+            NEXT_VERSION,
+            /** The same, but only if the secret does not exist. */
+            IF_ABSENT,
+            /** The record is stored as it is. */
+            OVERWRITE
+        }
+
+        /** Adds a version, or overwrites the record that it replaces. */
         public SetSecret(Ticket ticket, StoredSecret secret, Optional<StoredSecret> replaces) {
-            this(ticket, secret, replaces, false);
+            this(ticket, secret, replaces, replaces.isPresent() ? Mode.OVERWRITE : Mode.NEXT_VERSION);
         }
     }
 

@@ -36,6 +36,7 @@ public record Decided(
         PMap<String, IssuedToken> tokens,
         Optional<RestoreHold> hold,
         PMap<SecretId, StoredSecret> secrets,
+        RemovedSecrets removedSecrets,
         ClusterRules rules,
         Optional<RotatedKey> secretKey,
         NamedVolumes volumes) {
@@ -57,6 +58,7 @@ public record Decided(
             HashTreePMap.empty(),
             Optional.empty(),
             HashTreePMap.empty(),
+            RemovedSecrets.NONE,
             ClusterRules.NONE,
             Optional.empty(),
             NamedVolumes.NONE);
@@ -166,6 +168,10 @@ public record Decided(
 
     Decided with(StoredSecret secret) {
         return withSecrets(secrets.plus(secret.id(), secret));
+    }
+
+    Decided withRemovedSecret(SecretId id, int lastVersion) {
+        return copy(next -> next.removedSecrets = removedSecrets.with(id, lastVersion));
     }
 
     Decided withSecrets(PMap<SecretId, StoredSecret> others) {

@@ -141,7 +141,10 @@ public final class DecidedAppliers {
             case DurableChange.RulesChanged changed -> decided.with(changed.rules());
             case DurableChange.SecretKeyRotated rotated -> decided.with(rotated.key());
             case DurableChange.SecretRemoved removed ->
-                decided.withSecrets(decided.secrets().minus(removed.id()));
+                removed.lastVersion()
+                        .map(last -> decided.withRemovedSecret(removed.id(), last))
+                        .orElse(decided)
+                        .withSecrets(decided.secrets().minus(removed.id()));
         };
     }
 

@@ -26,6 +26,7 @@ final class DecidedDraft {
     PMap<String, IssuedToken> tokens;
     Optional<RestoreHold> hold;
     PMap<SecretId, StoredSecret> secrets;
+    RemovedSecrets removedSecrets;
     ClusterRules rules;
     Optional<RotatedKey> secretKey;
     NamedVolumes volumes;
@@ -42,6 +43,7 @@ final class DecidedDraft {
         tokens = decided.tokens();
         hold = decided.hold();
         secrets = decided.secrets();
+        removedSecrets = decided.removedSecrets();
         rules = decided.rules();
         secretKey = decided.secretKey();
         volumes = decided.volumes();
@@ -60,6 +62,7 @@ final class DecidedDraft {
                 tokens,
                 hold,
                 secrets,
+                removedSecrets,
                 rules,
                 secretKey,
                 volumes);

@@ -93,6 +93,7 @@ public final class SightApplier {
                 HashTreePMap.empty(),
                 all.hold().map(RestoreHold::withoutDetails),
                 HashTreePMap.empty(),
+                RemovedSecrets.NONE,
                 ClusterRules.NONE,
                 Optional.empty(),
                 all.volumes().filter(sight::role));

@@ -19,6 +19,7 @@ import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.PolicyExemption;
 import io.moorage.engine.change.RotatedKey;
+import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
@@ -183,6 +184,15 @@ public sealed interface StatePage {
         @Override
         public String name() {
             return "secret-key";
+        }
+    }
+
+    /** The last version of a removed secret. */
+    @TypeName("RemovedSecret")
+    record RemovedSecret(SecretId id, int lastVersion) implements StatePage {
+        @Override
+        public String name() {
+            return "removed-secret/" + id.role().value() + " " + id.name();
         }
     }
 

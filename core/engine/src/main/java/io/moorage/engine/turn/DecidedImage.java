@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The committed image: what the registry's commands add up to, by the same appliers that the loop uses. The registry writes
@@ -190,6 +191,10 @@ public final class DecidedImage implements CommittedImage {
                 .sorted(Comparator.comparing(IssuedToken::issuedAt).reversed())
                 .forEach(token -> changes.add(new DurableChange.TokenIssued(token)));
         decided.volumes().all().forEach(volume -> changes.add(new DurableChange.VolumeSet(volume)));
+        // First, because some of them have been created again.
+        decided.removedSecrets()
+                .lastVersions()
+                .forEach((id, last) -> changes.add(new DurableChange.SecretRemoved(id, Optional.of(last))));
         decided.secrets().values().forEach(secret -> changes.add(new DurableChange.SecretSet(secret)));
         if (decided.rules().version() > 0) {
             changes.add(new DurableChange.RulesChanged(decided.rules()));

@@ -155,11 +155,13 @@ final class RandomDecisions {
             case 31 ->
                 chance()
                         ? new TokenIssued(token())
-                        : new DurableChange.SecretSet(
-                                new StoredSecret(new SecretId(role(), "db"), "key", Blob.utf8(key()), instant()));
+                        : new DurableChange.SecretSet(StoredSecret.of(
+                                new SecretId(role(), "db"),
+                                chance() ? List.of(secretVersion(1)) : List.of(secretVersion(4), secretVersion(3))));
             case 32 ->
                 chance()
-                        ? new DurableChange.SecretRemoved(new SecretId(role(), "db"))
+                        ? new DurableChange.SecretRemoved(
+                                new SecretId(role(), "db"), chance() ? Optional.of(1 + random.nextInt(9)) : Optional.empty())
                         : chance()
                                 ? new TokenRevoked("t" + random.nextInt(5))
                                 : chance()
@@ -319,5 +321,9 @@ final class RandomDecisions {
                 .destroyedAt(Optional.of(instant()).filter(at -> chance()))
                 .build();
         return random.nextInt(4) == 0 ? new DurableChange.VolumeForgotten(id) : new DurableChange.VolumeSet(volume);
+    }
+
+    private StoredSecret.Version secretVersion(int number) {
+        return new StoredSecret.Version(number, "key", Blob.utf8(key()), instant());
     }
 }

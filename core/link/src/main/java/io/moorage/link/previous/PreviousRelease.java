@@ -54,6 +54,11 @@ public final class PreviousRelease {
         return !advertised.isEmpty() && !advertised.contains(Capabilities.WITNESSES);
     }
 
+    /** Returns whether a master that advertises these capabilities stores only the newest value of a secret. */
+    public static boolean dropsSecretVersions(Set<String> advertised) {
+        return ignoresSettings(advertised);
+    }
+
     /** Returns the error for a server that {@link #isOlder}. The subject starts the sentence, as in "Agent 'a1'". */
     public static String tooOld(String subject) {
         return "%s runs a release before %s. Upgrade it to %s first.".formatted(subject, VERSION, VERSION);

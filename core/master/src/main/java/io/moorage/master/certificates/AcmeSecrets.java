@@ -97,9 +97,9 @@ final class AcmeSecrets {
             throw new IOException("Cannot store %s: it is too large".formatted(id));
         }
         var secret = secrets.cipher().encrypt(id, value, Instant.now());
-        secrets.exchange()
-                .share(secret.keyId())
-                .onSuccess(shared -> loop.offer(epoch, new Command.SetSecret(UNANSWERED, secret, Optional.empty())));
+        // Earlier states of an order are of no use, and would keep old private keys.
+        var command = new Command.SetSecret(UNANSWERED, secret, Optional.empty(), Command.SetSecret.Mode.OVERWRITE);
+        secrets.exchange().share(secret.keyId()).onSuccess(shared -> loop.offer(epoch, command));
         for (int poll = 0; poll < COMMIT_POLLS_MAX && loop.published().epoch().equals(Optional.of(epoch)); poll++) {
             Thread.sleep(COMMIT_PAUSE);
             if (Optional.ofNullable(all().get(id))

@@ -94,7 +94,9 @@ public final class KeyExchange {
                 PeerApi.LIST_PEER_KEYS.path(),
                 Stream.of(
                                 state.secretKey().map(RotatedKey::id).stream(),
-                                state.secrets().values().stream().map(StoredSecret::keyId),
+                                state.secrets().values().stream()
+                                        .flatMap(secret -> secret.versions().stream())
+                                        .map(StoredSecret.Version::keyId),
                                 currentUsed ? Stream.of(keys.currentId()) : Stream.<String>empty())
                         .flatMap(ids -> ids)
                         .collect(Collectors.toSet()));

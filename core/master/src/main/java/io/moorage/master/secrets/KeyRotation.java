@@ -52,15 +52,15 @@ public record KeyRotation(MasterContext master, Secrets secrets) implements Feat
     }
 
     /** Returns the progress of the last rotation, if there was one. */
-    static Optional<SecretApi.SecretKey> progress(Decided decided, KeyExchange exchange) {
+    static Optional<SecretApi.SecretKey> progress(Decided decided, Secrets secrets) {
         return decided.secretKey()
                 .map(key -> new SecretApi.SecretKey(
                         key.id(),
                         key.rotatedAt(),
                         (int) decided.secrets().values().stream()
-                                .filter(secret -> !secret.keyId().equals(key.id()))
+                                .filter(secret -> secrets.cipher().needsKey(secret, key.id()))
                                 .count(),
-                        exchange.lacking(key.id()).stream()
+                        secrets.exchange().lacking(key.id()).stream()
                                 .map(MasterAddress::toString)
                                 .toList()));
     }

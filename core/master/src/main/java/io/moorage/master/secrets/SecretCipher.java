@@ -40,8 +40,33 @@ public record SecretCipher(Keyring keys, Supplier<Optional<RotatedKey>> rotated)
     }
 
     public Optional<Blob> decrypt(StoredSecret secret) {
-        return keys.decrypt(secret.keyId(), secret.ciphertext().toBytes(), context(secret.id()))
+        return decrypt(secret.id(), secret.newest());
+    }
+
+    Optional<Blob> decrypt(SecretId id, StoredSecret.Version version) {
+        return keys.decrypt(version.keyId(), version.ciphertext().toBytes(), context(id))
                 .map(Blob::of);
+    }
+
+    /** Returns whether a secret has yet to move to a key. An earlier version whose key is lost never can, so it does not count. */
+    boolean needsKey(StoredSecret secret, String keyId) {
+        return !secret.keyId().equals(keyId)
+                || secret.earlier().stream().anyMatch(one -> !one.keyId().equals(keyId) && keys.has(one.keyId()));
+    }
+
+    /** Encrypts all versions that this master can read with the active key. Returns empty if the newest is not among them. */
+    Optional<StoredSecret> reencrypt(StoredSecret secret) {
+        var id = secret.id();
+        return decrypt(secret)
+                .map(readable -> StoredSecret.of(
+                        id,
+                        secret.versions().stream()
+                                .map(old -> decrypt(id, old)
+                                        .map(value -> encrypt(id, value, old.createdAt()))
+                                        .map(fresh -> new StoredSecret.Version(
+                                                old.number(), fresh.keyId(), fresh.ciphertext(), old.createdAt()))
+                                        .orElse(old))
+                                .toList()));
     }
 
     Blob encryptInline(FrameworkId framework, Blob value) {

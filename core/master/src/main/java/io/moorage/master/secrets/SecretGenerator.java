@@ -29,7 +29,7 @@ final class SecretGenerator {
     /** Starts to create a secret. Of concurrent values, the first is kept. Does not block. */
     void create(SecretId id) {
         var secret = cipher.encrypt(id, value(), Instant.now());
-        var command = new Command.SetSecret(UNANSWERED, secret, Optional.empty(), true);
+        var command = new Command.SetSecret(UNANSWERED, secret, Optional.empty(), Command.SetSecret.Mode.IF_ABSENT);
         exchange.share(secret.keyId())
                 .onSuccess(shared -> loop.published().epoch().ifPresent(epoch -> loop.offer(epoch, command)));
     }

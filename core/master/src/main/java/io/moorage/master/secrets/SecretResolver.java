@@ -3,9 +3,10 @@ package io.moorage.master.secrets;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
-import io.moorage.api.SecretReference;
-import io.moorage.api.TaskInfo;
+import io.moorage.api.SecretRules;
 import io.moorage.api.TaskKey;
+import io.moorage.api.TaskSettings;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.command.secrets.SecretAccess;
 import io.moorage.engine.state.ClusterState;
@@ -67,11 +68,14 @@ public final class SecretResolver {
                 values.add(tokens.issue(agentId, task, reference.token().get()));
                 continue;
             }
-            var id = new SecretId(task.role(), reference.name());
+            var id = new SecretId(task.role(), SecretRules.withoutVersion(reference.name()));
+            var version = SecretRules.version(reference.name());
             try {
-                generateIfMissing(task.info(), id);
+                if (TaskSettings.of(task.info()).generatedSecrets().contains(reference.name()) && version.isEmpty()) {
+                    generateIfMissing(id);
+                }
                 var value = reference.inline().isEmpty()
-                        ? read(id)
+                        ? (version.isPresent() ? read(id, version.get()) : read(id))
                         : cipher.decryptInline(
                                         task.key().frameworkId(),
                                         reference.inline().get())
@@ -106,11 +110,8 @@ public final class SecretResolver {
         return new SecretAccess(state.get(), agentId).versions(request, Instant.now(), tokens.ttl(), tokens.signer());
     }
 
-    private void generateIfMissing(TaskInfo task, SecretId id) throws IOException {
-        if ("true".equals(task.labels().get(SecretReference.GENERATE_LABEL))
-                && id.name().startsWith(SecretReference.GENERATED_PREFIX)
-                && !state.get().decided().secrets().containsKey(id)
-                && stores.read(id).isEmpty()) {
+    private void generateIfMissing(SecretId id) throws IOException {
+        if (!state.get().decided().secrets().containsKey(id) && stores.read(id).isEmpty()) {
             try {
                 generator.accept(id);
             } catch (HttpException e) {
@@ -140,10 +141,43 @@ public final class SecretResolver {
                     .orElseThrow(() -> new IOException(
                             "this master lacks its key. Restore the master's key file, or set the secret again"));
         }
-        var role = id.role().equals(Role.DEFAULT) ? "" : " --role " + id.role().value();
         return stores.read(id)
-                .orElseThrow(() ->
-                        new IOException("it does not exist. Run 'moor secret set %s%s'".formatted(id.name(), role)));
+                .orElseThrow(() -> new IOException("it does not exist. Run 'moor secret set %s%s'"
+                        .formatted(id.name(), options(id.role()))));
+    }
+
+    /** Returns one version from the built-in store; other stores have none. */
+    Blob read(SecretId id, int number) throws IOException {
+        var stored = state.get().decided().secrets().get(id);
+        if (stored == null) {
+            throw new IOException(
+                    "version %d does not exist, because the secret is not stored. Set it with 'moor secret set %s%s', and name it without a version"
+                            .formatted(number, id.name(), options(id.role())));
+        }
+        var version = stored.version(number)
+                .orElseThrow(() -> new IOException("version %d %s. Use one that 'moor secret history %s%s' lists"
+                        .formatted(
+                                number,
+                                number > stored.newest().number() ? "does not exist" : "is no longer kept",
+                                id.name(),
+                                options(id.role()))));
+        return cipher.decrypt(id, version)
+                .orElseThrow(() -> new IOException(
+                        "this master lacks the key of version %d. Restore the master's key file, or use another version"
+                                .formatted(number)));
+    }
+
+    /** Returns the options of {@code moor secret} that select a role. */
+    private static String options(Role role) {
+        var base = Environment.baseOf(role);
+        return Environment.of(role)
+                .filter(environment -> environment.role(base).equals(role))
+                .map(environment -> " --env " + environment.id() + roleOption(base))
+                .orElseGet(() -> roleOption(role));
+    }
+
+    private static String roleOption(Role role) {
+        return role.equals(Role.DEFAULT) ? "" : " --role " + role.value();
     }
 
     private static Blob entry(Blob value, String key) throws IOException {

@@ -7,12 +7,15 @@ import io.moorage.api.secret.SecretStore;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.command.Command.SetSecret.Mode;
 import io.moorage.engine.state.Sight;
+import io.moorage.link.previous.PreviousRelease;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
+import io.moorage.master.server.HttpException;
 import io.moorage.master.server.JsonBody;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
@@ -20,17 +23,26 @@ import io.moorage.protocol.api.SecretApi;
 import io.moorage.protocol.json.RecordReader;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The routes that set, list and remove secrets. None returns a value. */
-public record SecretRoutes(MasterContext master, Secrets secrets, ValueCheck check) implements Feature {
+/**
+ * The routes that set, list, roll back and remove secrets. None returns a value.
+ *
+ * @param otherMasters the capabilities of each other master
+ */
+public record SecretRoutes(
+        MasterContext master, Secrets secrets, ValueCheck check, Supplier<List<Set<String>>> otherMasters)
+        implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.handle(SecretApi.LIST_SECRETS, call -> call.respond(list(call)));
@@ -38,6 +50,8 @@ public record SecretRoutes(MasterContext master, Secrets secrets, ValueCheck che
                 SecretApi.SET_SECRET,
                 context -> JsonBody.read(context, SecretApi.SET_SECRET.request(), json -> set(context, json)));
         routes.command(SecretApi.REMOVE_SECRET, (call, ticket) -> new Command.RemoveSecret(ticket, id(call.context())));
+        routes.handle(SecretApi.LIST_SECRET_VERSIONS, call -> call.respond(describe(find(call))));
+        routes.handle(SecretApi.ROLL_BACK_SECRET, this::rollBack);
         secrets.exchange().mount(routes);
     }
 
@@ -45,17 +59,12 @@ public record SecretRoutes(MasterContext master, Secrets secrets, ValueCheck che
         var only = call.context().queryParam("role");
         var sight = master.authority().sight(call.caller());
         Predicate<Role> shown = role -> sight.role(role) && (only.isEmpty() || only.contains(role.value()));
-        var keyIds = secrets.cipher().keys().ids();
         var stored = call.published().state().decided().secrets().values().stream()
                 .filter(secret -> shown.test(secret.id().role()))
                 .sorted(Comparator.comparing(
                         StoredSecret::id,
                         Comparator.comparing(SecretId::role, Role.BY_TREE).thenComparing(SecretId::name)))
-                .map(secret -> new SecretApi.Secret(
-                        secret.id().name(),
-                        secret.id().role().value(),
-                        secret.updatedAt(),
-                        keyIds.contains(secret.keyId())));
+                .map(this::describe);
         var waiting = secrets.resolver().waiting().stream()
                 .filter(wait -> shown.test(wait.role()))
                 .collect(Collectors.groupingBy(
@@ -72,26 +81,84 @@ public record SecretRoutes(MasterContext master, Secrets secrets, ValueCheck che
                             same.size());
                 });
         // The progress counts the secrets of all roles.
-        var key = KeyRotation.progress(call.published().state().decided(), secrets.exchange())
+        var key = KeyRotation.progress(call.published().state().decided(), secrets)
                 .filter(any -> sight.equals(Sight.ALL));
         return new SecretApi.SecretList(stored.toList(), waiting.toList(), key);
+    }
+
+    private SecretApi.Secret describe(StoredSecret secret) {
+        var keys = secrets.cipher().keys();
+        return new SecretApi.Secret(
+                secret.id().name(),
+                secret.id().role().value(),
+                secret.updatedAt(),
+                keys.has(secret.keyId()),
+                secret.newest().number(),
+                secret.versions().stream()
+                        .map(one -> new SecretApi.SecretVersion(one.number(), one.createdAt(), keys.has(one.keyId())))
+                        .toList());
+    }
+
+    /** A secret of a role that the caller cannot see does not exist. */
+    private StoredSecret find(Call<?, ?> call) {
+        var id = id(call.context());
+        var stored = call.published().state().decided().secrets().get(id);
+        if (stored == null || !master.authority().sight(call.caller()).role(id.role())) {
+            throw new HttpException(404, "There is no %s.".formatted(id));
+        }
+        return stored;
+    }
+
+    private void rollBack(Call<SecretApi.SecretRollback, ?> call) {
+        var id = find(call).id();
+        AuditLog.asked(
+                call.context(),
+                JsonObject.of("name", id.name(), "role", id.role().value(), "to", call.body().to()));
+        Blob value;
+        try {
+            value = secrets.resolver().read(id, call.body().to());
+        } catch (IOException e) {
+            Answers.refuse(call.context(), 409, "Cannot roll back %s: %s.".formatted(id, e.getMessage()));
+            return;
+        }
+        set(call.context(), id, value);
     }
 
     private void set(RoutingContext context, JsonNode json) {
         // The ID comes first, so that the audit log also has that of an invalid request.
         var id = id(context);
-        var value = value(RecordReader.REQUEST.read(json, SecretApi.SecretValue.class));
+        set(context, id, value(RecordReader.REQUEST.read(json, SecretApi.SecretValue.class)));
+    }
+
+    private void set(RoutingContext context, SecretId id, Blob value) {
         var secret = secrets.cipher().encrypt(id, value, Instant.now());
         if (!master.authority().managesSecrets(Caller.of(context), id.role())) {
-            store(context, secret); // Rejects the caller, who must not learn how the secret is used.
+            store(context, secret, Mode.NEXT_VERSION); // Rejects the caller, who must not learn how the secret is used.
             return;
         }
         check.problem(id, value)
                 .onSuccess(problem -> problem.ifPresentOrElse(
-                        message -> Answers.refuse(context, 400, message), () -> store(context, secret)));
+                        message -> Answers.refuse(context, 400, message), () -> addVersion(context, secret, value)));
     }
 
-    private void store(RoutingContext context, StoredSecret secret) {
+    private void addVersion(RoutingContext context, StoredSecret secret, Blob value) {
+        var old = Optional.ofNullable(
+                master.loop().published().state().decided().secrets().get(secret.id()));
+        if (old.flatMap(secrets.cipher()::decrypt).equals(Optional.of(value))) {
+            // The engine decides, because another value may be stored first. It can compare only ciphertexts.
+            var same = old.orElseThrow();
+            store(
+                    context,
+                    new StoredSecret(same.id(), same.keyId(), same.ciphertext(), secret.updatedAt()),
+                    Mode.NEXT_VERSION);
+            return;
+        }
+        boolean overwrites = old.flatMap(StoredSecret::history).isEmpty()
+                && otherMasters.get().stream().anyMatch(PreviousRelease::dropsSecretVersions);
+        store(context, secret, overwrites ? Mode.OVERWRITE : Mode.NEXT_VERSION);
+    }
+
+    private void store(RoutingContext context, StoredSecret secret, Mode mode) {
         var eventLoop = master.vertx().getOrCreateContext();
         var sight = master.authority().sight(Caller.of(context));
         secrets.exchange()
@@ -104,7 +171,7 @@ public record SecretRoutes(MasterContext master, Secrets secrets, ValueCheck che
                 .onSuccess(followers -> eventLoop.runOnContext(nothing -> master.tickets()
                         .submitWithResponse(
                                 context,
-                                ticket -> new Command.SetSecret(ticket, secret, Optional.empty()),
+                                ticket -> new Command.SetSecret(ticket, secret, Optional.empty(), mode),
                                 followers)));
     }
 

@@ -53,7 +53,7 @@ public record Secrets(SecretCipher cipher, SecretResolver resolver, KeyExchange 
             published
                     .epoch()
                     .ifPresent(epoch -> published.state().decided().secrets().values().stream()
-                            .filter(old -> !old.keyId().equals(target))
+                            .filter(old -> cipher.needsKey(old, target))
                             .flatMap(old -> reencryption(old).stream())
                             .limit(REENCRYPTIONS_MAX)
                             .forEach(command -> loop.offer(epoch, command)));
@@ -61,8 +61,6 @@ public record Secrets(SecretCipher cipher, SecretResolver resolver, KeyExchange 
     }
 
     private Optional<Command> reencryption(StoredSecret old) {
-        return cipher.decrypt(old)
-                .map(value -> new Command.SetSecret(
-                        UNANSWERED, cipher.encrypt(old.id(), value, old.updatedAt()), Optional.of(old)));
+        return cipher.reencrypt(old).map(fresh -> new Command.SetSecret(UNANSWERED, fresh, Optional.of(old)));
     }
 }

@@ -26,16 +26,30 @@ public final class SecretApi {
             .returns(200, "The secrets, and the launches that wait for one.", SecretList.class);
 
     public static final Operation<SecretValue, SecretFollowers> SET_SECRET = Operation.put(
-                    "/secrets/{name*}", WRITE, "Create or replace a secret")
+                    "/secrets/{name*}", WRITE, "Create a secret, or add a version if the value differs")
             .with(Parameter.text("role", ""))
             .accepts(SecretValue.class, BODY_BYTES_MAX)
             .commits(SecretFollowers.class);
 
     public static final Operation<Empty, Empty> REMOVE_SECRET = Operation.delete(
-                    "/secrets/{name*}", WRITE, "Remove a secret")
+                    "/secrets/{name*}", WRITE, "Remove a secret with all its versions")
             .with(Parameter.text("role", ""))
             .accepts(Empty.class)
             .commits();
+
+    public static final Operation<Empty, Secret> LIST_SECRET_VERSIONS = Operation.get(
+                    "/secret-versions/{name*}", READ, "List the kept versions of a secret, without their values")
+            .needs(LEADER)
+            .with(Parameter.text("role", ""))
+            .returns(Secret.class);
+
+    public static final Operation<SecretRollback, SecretFollowers> ROLL_BACK_SECRET = Operation.post(
+                    "/secret-versions/{name*}", WRITE, "Add a version with the value of an earlier one")
+            .needs(LEADER)
+            .with(Parameter.text("role", ""))
+            .accepts(SecretRollback.class)
+            .or(409, "The version is not kept, or the master lacks its key.")
+            .commits(SecretFollowers.class);
 
     public static final Operation<Empty, NewSecretKey> ROTATE_SECRET_KEY = Operation.post(
                     "/secret-key/rotate", MANAGE_BACKUPS, "Encrypt all secrets with a new random key")
@@ -61,7 +75,19 @@ public final class SecretApi {
 
     public record NewSecretKey(String id, List<String> mastersWithoutKey) {}
 
-    public record Secret(String name, String role, Instant updatedAt, boolean keyAvailable) {}
+    public record Secret(
+            String name,
+            String role,
+            Instant updatedAt,
+            boolean keyAvailable,
+            @Field("The newest version.") int version,
+            @Field("The kept versions, newest first.") List<SecretVersion> versions) {}
+
+    public record SecretVersion(int version, Instant createdAt, boolean keyAvailable) {}
+
+    public record SecretRollback(
+            @Field("The version whose value becomes the newest.")
+            int to) {}
 
     public record SecretFollowers(
             @Field("The tasks that receive a changed value, grouped by name.")

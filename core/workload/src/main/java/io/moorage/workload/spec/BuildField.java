@@ -95,7 +95,7 @@ public final class BuildField {
                                 "The name '%s' must have only letters, digits, '_', '.' and '-'.",
                                 Cursor.shorten(name))));
         secretFiles(build).values().stream()
-                .flatMap(name -> SecretRules.nameProblem(name).stream())
+                .flatMap(name -> SecretRules.referenceProblem(name).stream())
                 .forEach(problem -> build.invalid("", "%s", problem));
     }
 

@@ -5,6 +5,7 @@ import io.moorage.api.SecretRules;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -23,12 +24,20 @@ final class SecretReader {
     SecretSpec read(boolean hasImage, boolean customExecutor, boolean restarts) {
         var declared = workload.entries("secrets", SecretRules.USES_MAX);
         var onChange = new HashMap<String, ConfigFile.OnChange>();
+        var generated = new HashSet<String>();
         declared.forEach((alias, entry) -> {
             var source = entry.requiredText("source", Cursor.NAME_LENGTH_MAX);
             if (!source.isEmpty()) {
-                report(entry, SecretRules.nameProblem(source));
+                report(entry, SecretRules.referenceProblem(source));
             }
-            OnChangeField.read(entry, restarts).ifPresent(reaction -> onChange.put(alias, reaction));
+            OnChangeField.read(entry, restarts).ifPresent(reaction -> {
+                report(entry, SecretRules.pinProblem(source, "onChange"));
+                onChange.put(alias, reaction);
+            });
+            if (entry.bool("generate", false)) {
+                report(entry, SecretRules.pinProblem(source, "generate"));
+                generated.add(alias);
+            }
             entry.rejectUnknown();
             sources.put(alias, source);
         });
@@ -39,7 +48,8 @@ final class SecretReader {
                 variables(),
                 container.map(at -> files(at, hasImage)).orElse(Map.of()),
                 container.flatMap(at -> pull(at, hasImage)),
-                onChange);
+                onChange,
+                generated);
         declared.forEach((alias, entry) -> Optional.ofNullable(onChange.get(alias))
                 .flatMap(reaction ->
                         SecretRules.onChangeProblem(reaction, spec.env().containsValue(alias), customExecutor))

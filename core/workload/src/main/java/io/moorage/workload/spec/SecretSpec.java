@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param files the alias, by path
  * @param pull the alias of a Docker {@code config.json}
  * @param onChange the reaction to a new value, by the alias of each secret that running tasks follow
+ * @param generated the aliases of the secrets that the first task creates with a random value
  */
 @Experimental
 public record SecretSpec(
@@ -28,7 +30,8 @@ public record SecretSpec(
         Map<String, String> env,
         Map<String, String> files,
         Optional<String> pull,
-        Map<String, ConfigFile.OnChange> onChange) {
+        Map<String, ConfigFile.OnChange> onChange,
+        Set<String> generated) {
     public static final SecretSpec NONE = new SecretSpec(Map.of(), Map.of(), Map.of(), Optional.empty(), Map.of());
 
     public SecretSpec {
@@ -36,6 +39,24 @@ public record SecretSpec(
         env = Map.copyOf(env);
         files = Map.copyOf(files);
         onChange = Map.copyOf(onChange);
+        generated = Set.copyOf(generated);
+    }
+
+    public SecretSpec(
+            Map<String, String> sources,
+            Map<String, String> env,
+            Map<String, String> files,
+            Optional<String> pull,
+            Map<String, ConfigFile.OnChange> onChange) {
+        this(sources, env, files, pull, onChange, Set.of());
+    }
+
+    List<String> generatedNames() {
+        return generated.stream()
+                .map(alias -> reference(alias).name())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns the sorted names of the secrets that tasks need. */

@@ -146,6 +146,10 @@ public final class SpecWriter {
                 .forEach((alias, onChange) -> json.withObjectProperty("secrets")
                         .withObjectProperty(alias)
                         .put("onChange", onChange.word()));
+        secrets.generated()
+                .forEach(alias -> json.withObjectProperty("secrets")
+                        .withObjectProperty(alias)
+                        .put("generate", true));
         new TreeMap<>(secrets.env()).forEach((name, alias) -> {
             var entry = chronos
                     ? json.withArrayProperty("environmentVariables").addObject().put("name", name)

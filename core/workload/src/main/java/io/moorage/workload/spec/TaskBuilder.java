@@ -141,7 +141,8 @@ public final class TaskBuilder {
                 .settings(TaskSettings.of(
                                 spec.container().map(ContainerSpec::settings).orElse(ImageSettings.NONE),
                                 spec.isConfined())
-                        .withRoutedPort(routedPort))
+                        .withRoutedPort(routedPort)
+                        .withGeneratedSecrets(spec.secrets().generatedNames()))
                 .configFiles(spec.files());
         spec.secrets().addTo(task, spec.options());
         if (!spec.mounts().isEmpty()) {

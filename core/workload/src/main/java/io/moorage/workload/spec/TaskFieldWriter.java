@@ -34,7 +34,7 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
         spec.env().forEach((name, value) -> variables.put(name, TextNode.valueOf(value)));
         spec.secrets()
                 .env()
-                .forEach((name, alias) -> variables.put(name, JsonText.object().put("secret", secret(alias))));
+                .forEach((name, alias) -> variables.put(name, use(alias)));
         json.putObject("env").setAll(variables);
         files();
         followedSecrets();
@@ -139,7 +139,7 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
         });
         spec.secrets()
                 .files()
-                .forEach((path, alias) -> files.put(path, JsonText.object().put("secret", secret(alias))));
+                .forEach((path, alias) -> files.put(path, use(alias)));
         json.putObject("files").setAll(files);
     }
 
@@ -162,6 +162,12 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
                                 .formatted(secret(alias)));
                     }
                 });
+        secrets.generated().stream()
+                .filter(alias ->
+                        !secrets.env().containsValue(alias) && !secrets.files().containsValue(alias))
+                .sorted()
+                .forEach(alias -> lost.accept(
+                        "'secrets': only a variable or a file can generate the secret '%s'.".formatted(secret(alias))));
         reactions.forEach((name, reaction) -> reaction.ifPresent(
                 present -> json.withObjectProperty("secrets").putObject(name).put("onChange", present.word())));
     }
@@ -183,6 +189,11 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
                     .add("LIKE")
                     .add(".*");
         }
+    }
+
+    private ObjectNode use(String alias) {
+        var use = JsonText.object().put("secret", secret(alias));
+        return spec.secrets().generated().contains(alias) ? use.put("generate", true) : use;
     }
 
     private String secret(String alias) {

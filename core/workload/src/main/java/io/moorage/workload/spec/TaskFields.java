@@ -26,6 +26,11 @@ public final class TaskFields {
     private static final int COMMAND_LENGTH_MAX = 128 * 1024;
     private static final String ON_CHANGE = "onChange";
 
+    private static final Field GENERATE = Field.flag(
+                    "generate",
+                    "Whether the first task that needs the secret creates it, as 64 random hexadecimal digits. A value that exists is kept.")
+            .withoutDefault();
+
     /** A shell command, or a list of arguments. */
     public static final Field COMMAND = Field.text(
                     "command",
@@ -75,8 +80,9 @@ public final class TaskFields {
                     .or(Field.object(
                             "env",
                             "",
-                            Field.text("secret", "The name of the secret that holds the value.")
-                                    .required()))
+                            Field.text("secret", "The name of the secret that holds the value, or NAME@3 for one version.")
+                                    .required(),
+                            GENERATE))
                     .map("NAME", SpecLimits.ENV_MAX)
                     .formerly("environment", "environmentVariables"),
             Field.object(
@@ -85,6 +91,7 @@ public final class TaskFields {
                             Field.text("text", ConfigFile.LENGTH_MAX, "The file's content."),
                             Field.text(
                                     "secret", "The name of a secret to mount as a read-only file, instead of 'text'."),
+                            GENERATE,
                             Field.flag("template", "Whether expressions in double braces are replaced in the text.")
                                     .byDefault(true),
                             Field.text(

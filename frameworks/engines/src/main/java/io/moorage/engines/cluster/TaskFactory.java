@@ -17,6 +17,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.gang.Assignment;
 import io.moorage.workload.spec.TaskBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -89,8 +90,7 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 .withStop(
                         component.program().hooks().containsKey("stop"),
                         Optional.of(component.stopTimeout()).filter(timeout -> !timeout.equals(gracePeriod)));
-        return withSecretsAndLabels(pinned, terms)
-                .settings(settings)
+        return withSecretsAndLabels(pinned, settings, terms)
                 .check(Optional.of(Supervisor.check(
                         place.member().spec(), component.scaling().separateDemands())))
                 .killGracePeriod(Optional.of(gracePeriod))
@@ -128,20 +128,20 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 : component.stopTimeout();
     }
 
-    private TaskInfoBuilder withSecretsAndLabels(TaskInfo task, Instance.Terms terms) {
+    private TaskInfoBuilder withSecretsAndLabels(TaskInfo task, TaskSettings settings, Instance.Terms terms) {
         var files = new TreeMap<>(task.secretFiles());
         var labels = new TreeMap<>(task.labels());
         if (terms.mailbox()) {
             labels.put(TaskMailbox.LABEL, "true");
         }
+        var generated = new ArrayList<>(settings.generatedSecrets());
         for (var name : component.generatedSecrets()) {
-            var reference =
-                    new SecretReference(SecretReference.GENERATED_PREFIX + cluster.id() + "/" + name, Optional.empty());
+            var reference = new SecretReference("generated/" + cluster.id() + "/" + name, Optional.empty());
             if (files.putIfAbsent(name, reference) == null) {
-                labels.put(SecretReference.GENERATE_LABEL, "true");
+                generated.add(reference.name());
             }
         }
-        return task.toBuilder().secretFiles(files).labels(labels);
+        return task.toBuilder().secretFiles(files).labels(labels).settings(settings.withGeneratedSecrets(generated));
     }
 
     /** Tests for other settings than the current ones. A head that was launched with fixed sizes stays until those change. */
