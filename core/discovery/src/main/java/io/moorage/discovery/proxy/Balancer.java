@@ -101,18 +101,77 @@ final class Balancer implements AutoCloseable {
         }
     }
 
+    /** Moves on to the service that has taken over the route, instead of failing with the one that has given it up. */
+    private final class Succession implements Lease {
+        private final Function<Routes, Optional<Routes.Route>> lookup;
+        private final RequestQueue.Kind kind;
+        private String service;
+        private Lease lease;
+
+        Succession(
+                Routes.Route route,
+                boolean queued,
+                RequestQueue.Kind kind,
+                Function<Routes, Optional<Routes.Route>> lookup) {
+            this.lookup = lookup;
+            this.kind = kind;
+            service = route.service;
+            lease = leaseOf(service, queued, kind, lookup);
+        }
+
+        @Override
+        public void next(Executor loop, Consumer<Service.Backend> use, Consumer<Rejection> giveUp) {
+            lease.next(loop, use, rejection -> {
+                var successor = lookup.apply(routes).filter(route -> !route.service.equals(service));
+                if (successor.isEmpty()) {
+                    giveUp.accept(rejection);
+                    return;
+                }
+                lease.release();
+                service = successor.get().service;
+                lease = leaseOf(service, successor.get().scale.followsRequests(), kind, lookup);
+                next(loop, use, giveUp);
+            });
+        }
+
+        @Override
+        public void failed() {
+            lease.failed();
+        }
+
+        @Override
+        public void spareLastInstance() {
+            lease.spareLastInstance();
+        }
+
+        @Override
+        public void responded(int status) {
+            lease.responded(status);
+        }
+
+        @Override
+        public void release() {
+            lease.release();
+        }
+    }
+
+    private Lease leaseOf(
+            String service, boolean queued, RequestQueue.Kind kind, Function<Routes, Optional<Routes.Route>> lookup) {
+        Function<Routes, Optional<Routes.Route>> own =
+                current -> lookup.apply(current).filter(route -> route.service.equals(service));
+        return queued ? queues.of(service).lease(() -> own.apply(routes), kind) : new RoundRobin(own);
+    }
+
     /**
      * Returns the lease of a request that has been rewritten for its service.
      *
-     * @param lookup finds the same route after a change
+     * @param lookup finds the same route after a change, which may then lead to another service
      */
     Lease request(Routes.Route route, RequestHead head, Function<Routes, Optional<Routes.Route>> lookup)
             throws Rejection {
-        if (route.scale.followsRequests() && !isProbe(route, head)) {
-            return queues.of(route.service).lease(() -> lookup.apply(routes), RequestQueue.Kind.REQUEST);
-        }
-        if (!route.port.backends().isEmpty()) {
-            return new RoundRobin(lookup);
+        boolean queued = route.scale.followsRequests() && !isProbe(route, head);
+        if (queued || !route.port.backends().isEmpty()) {
+            return new Succession(route, queued, RequestQueue.Kind.REQUEST, lookup);
         }
         // A line that starts with '#' is also valid as Prometheus' metrics.
         throw route.scale.sleeps() && route.scale.retryAfterSeconds() == 0
@@ -130,10 +189,7 @@ final class Balancer implements AutoCloseable {
     Lease connection(Function<Routes, Optional<Routes.Route>> lookup) {
         return lookup.apply(routes)
                 .filter(route -> route.scale.followsRequests())
-                .map(route -> queues.of(route.service)
-                        .lease(
-                                () -> lookup.apply(routes).filter(current -> current.service.equals(route.service)),
-                                RequestQueue.Kind.CONNECTION))
+                .<Lease>map(route -> new Succession(route, true, RequestQueue.Kind.CONNECTION, lookup))
                 .orElseGet(() -> new RoundRobin(lookup));
     }
 

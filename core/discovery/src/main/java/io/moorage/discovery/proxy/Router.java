@@ -24,10 +24,7 @@ interface Router {
             logged.app = route.service;
             checkAllowed(route, head, client);
             ForwardedHeaders.rewrite(head, client, head.uri(), "");
-            return balancer.request(
-                    route,
-                    head,
-                    lookup.andThen(found -> found.filter(current -> current.service.equals(route.service))));
+            return balancer.request(route, head, lookup.andThen(found -> found.filter(route::mayPassRequestsTo)));
         }
     }
 
@@ -82,8 +79,10 @@ interface Router {
                     head,
                     routes -> Optional.ofNullable(routes.byHost().get(host))
                             .flatMap(current -> current.entry(rule.path()))
+                            .filter(entry -> entry.route().service.equals(service)
+                                    || entry.rule().strip().equals(rule.strip()))
                             .map(Site.Entry::route)
-                            .filter(route -> route.service.equals(service)));
+                            .filter(match.entry().route()::mayPassRequestsTo));
         }
 
         /** A client that named no port used 80, perhaps through a port mapping, and so can use 443. */

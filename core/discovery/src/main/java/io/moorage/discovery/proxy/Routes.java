@@ -65,6 +65,11 @@ record Routes(
                     || client.get().filter(allowed::contains).isPresent();
         }
 
+        /** Returns whether a request that this route has allowed may continue on a later one. */
+        boolean mayPassRequestsTo(Route later) {
+            return service.equals(later.service) || port.allowed().equals(later.port.allowed());
+        }
+
         Optional<Service.Backend> next(Predicate<Service.Backend> usable) {
             var backends = port.backends();
             for (int i = 0; i < backends.size(); i++) {

@@ -99,6 +99,38 @@ class RequestQueueTest {
     }
 
     @Test
+    void shouldPassAWaitingRequestToTheServiceThatTakesOverItsRoute() throws IOException {
+        serve(SCALE);
+        var client = get("/");
+        awaitLoad(0, 1);
+
+        serveSuccessor(List.of());
+
+        var instance = second.accept();
+        instance.until("||");
+        instance.send(OK);
+        assertThat(client.until("||ok")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void shouldPassNoRequestToASuccessorWithAnotherAddressList() throws IOException {
+        serve(SCALE);
+        var client = get("/");
+        awaitLoad(0, 1);
+
+        serveSuccessor(List.of("192.0.2.0/24"));
+
+        assertThat(client.until("||")).startsWith("HTTP/1.1 503");
+    }
+
+    private void serveSuccessor(List<String> allowed) throws IOException {
+        var port =
+                new Service.Port(0, false, List.of("web.test"), List.of(), List.of(second.backend), List.of(), allowed);
+        fixture.masters.serve(new Service("/new", List.of(port), List.of(), 0));
+        fixture.proxy.poll();
+    }
+
+    @Test
     void shouldNotFloodTheFirstInstanceButKeepRequestsForTheNext() throws IOException {
         serve(SCALE);
         for (int i = 1; i <= 3; i++) {
