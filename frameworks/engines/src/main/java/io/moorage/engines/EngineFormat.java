@@ -29,6 +29,7 @@ import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.SpecReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Validates and stores the definitions of engines. */
@@ -210,6 +211,29 @@ record EngineFormat(EngineKind kind, Clusters clusters) implements KindFormat {
                                 .filter(job -> job.state() == Workload.State.FAILED)
                                 .isPresent())
                 .isPresent();
+    }
+
+    @Override
+    public boolean restartsOnRetry(Turn turn, String id) {
+        return clusters.exists(id) && needsRestart(turn, id);
+    }
+
+    /** A submission would start a streaming job that has ended, and components that have given up. */
+    @Override
+    public boolean changeSource(Change change, String source) {
+        var active = clusters.find(change.id()).filter(cluster -> cluster.phase() == Cluster.Phase.ACTIVE);
+        active.ifPresent(cluster -> clusters.setSource(cluster, source));
+        return active.isPresent();
+    }
+
+    @Override
+    public Map<String, String> images(Turn turn, String id) {
+        return clusters.find(id).map(clusters::digests).orElse(Map.of());
+    }
+
+    @Override
+    public void pinImages(Change change) {
+        clusters.find(change.id()).ifPresent(cluster -> clusters.pinImages(cluster, change.images()));
     }
 
     @Override

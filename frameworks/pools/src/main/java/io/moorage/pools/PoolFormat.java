@@ -60,6 +60,13 @@ record PoolFormat(PoolKind kind) implements KindFormat {
     }
 
     @Override
+    public boolean changeSource(Change change, String source) {
+        var active = kind.fleet().pool(change.id()).filter(Pool::active);
+        active.ifPresent(pool -> kind.fleet().setSource(pool, source));
+        return active.isPresent();
+    }
+
+    @Override
     public Described convert(Turn turn, ObjectNode older) {
         var problems = new Problems(Dialect.NATIVE);
         var fields = new Cursor(older.deepCopy().without("kind"), problems);

@@ -105,6 +105,25 @@ class SeveralCloudsTest {
         assertThat(pools.host.request("GET", PoolHost.PATH + "/a", "").status()).isEqualTo(404);
     }
 
+    @Test
+    void shouldKeepTheMachinesAndTheLifetimeWhenTheSourceChanges() {
+        var pool = "{'moorage':1,'kind':'pool','id':'a','provider':'fake','min':1,'max':1,'removeAfter':'60s',"
+                + "'types':{'small':{'cpus':1,'mem':'1GiB','pricePerHour':1}},'source':'%s'}";
+        var created = pools.host.request("PUT", PoolHost.PATH, pool.formatted("dir"));
+        assertThat(created.status()).as(created.body().toUtf8()).isEqualTo(201);
+        pools.run(40);
+
+        pools.host.request("PUT", PoolHost.PATH + "?takeOver=true", pool.formatted("owner:application:shop"));
+        pools.host.restart();
+        pools.run(10);
+        assertThat(pools.host.get(PoolHost.PATH + "/a").path("owner").asText()).isEqualTo("application:shop");
+        assertThat(pools.cloud).hasSize(1);
+        assertThat(pools.creates).hasSize(1);
+
+        pools.run(30);
+        assertThat(pools.cloud).isEmpty();
+    }
+
     private void defineBoth() {
         define("a", 0.6, "'max': 2");
         define("b", 0.4, "'max': 2");

@@ -47,6 +47,9 @@ paths:
         - {name: force, in: query, description: Overrides a running deployment., schema: {type: boolean}}
         - {name: include, in: query, description: Adds the new version and further warnings., schema: {type: string, enum: [rollout]}}
         - {name: takeOver, in: query, description: Replaces a workload that has another `source`., schema: {type: boolean}}
+        - {name: retry, in: query, description: 'Retries failed tasks, or starts a failed workload again, even if the definition is unchanged.', schema: {type: boolean}}
+        - {name: replaces, in: query, description: 'Workloads, as KIND:ID, for whose routes and volumes this one waits instead of being rejected.', schema: {type: array, items: {type: string}}}
+        - {name: image, in: query, description: 'The digests that tags stand for in this version, as NAME:TAG@sha256:DIGEST.', schema: {type: array, items: {type: string}}}
         - {name: revision, in: query, description: 'The revision that the workload must have, or `none` if it must not exist.', schema: {type: string}}
         - {name: convert, in: query, description: 'Changes nothing, and converts a definition in the older syntax.', schema: {type: boolean}}
       requestBody:
@@ -340,6 +343,7 @@ components:
         asleep: {type: boolean, description: Present if a plugin's workload has no tasks until a request wakes it.}
         children: {type: array, items: {$ref: '#/components/schemas/WorkloadChild'}}
         owner: {type: string, description: 'The workload that owns this one, as KIND:ID.'}
+        images: {type: object, additionalProperties: {type: string}, description: 'The digests that the current version runs, by tag.'}
         phase: {type: string, description: The kind's own word for the state.}
         summary: {type: string}
         columns: {type: object, additionalProperties: {type: string}, description: 'The cells of its row in `moor ps`, by title.'}
@@ -631,6 +635,7 @@ components:
           required: [changed, warnings]
           properties:
             changed: {type: boolean}
+            repeats: {type: boolean, description: Present if `retry` has found failed work.}
             warnings: {type: array, items: {type: string}}
             before: {$ref: '#/components/schemas/WorkloadDefinition'}
             after: {$ref: '#/components/schemas/WorkloadDefinition'}

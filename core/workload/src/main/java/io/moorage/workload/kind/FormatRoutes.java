@@ -28,6 +28,8 @@ import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskFields;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,7 @@ import java.util.stream.Stream;
  */
 record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> notifier, Turn turn, Call call) {
     private static final String NO_REVISION = "none";
+    private static final String RETRY = "retry";
     private static final int WITH_MAX = 50;
 
     Response submit(ObjectNode json) {
@@ -55,27 +58,43 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
             definition.json().put("role", role.value());
         }
         keepSource(id, definition.json(), before);
-        var prepared = prepare(new Change(turn, id, role, call, confines(json, before)), definition);
+        var change = new Change(turn, id, role, call, confines(json, before));
+        var prepared = prepare(change, definition);
         requireValid(problems);
         var after = complete(format, prepared.definition());
         // A rollback names the workload in its path, and changes nothing about who shares its volumes.
         var submission = call.rest().isEmpty() ? Optional.of(submission()) : Optional.<Submission>empty();
         var uses = VolumeUses.of(after);
-        checkWriters(uses, submission.or(() -> turn.volumes().claims().remembered(id)));
+        checkWriters(change, uses, submission.or(() -> turn.volumes().claims().remembered(id)));
+        var stored = before.filter(old -> !old.converted()).map(KindFormat.Described::definition);
+        boolean restarts = change.retry() && format.restartsOnRetry(turn, id);
+        boolean repeats = restarts || retriesTasks(change);
+        boolean renews = change.movesImages(format.images(turn, id)) || restarts;
         // The text shows the order of keys too.
-        boolean changed = format.needsRestart(turn, id)
-                || before.filter(old ->
-                                !old.converted() && old.definition().toString().equals(after.toString()))
-                        .isEmpty();
+        boolean changed = renews
+                || format.needsRestart(turn, id)
+                || stored.filter(old -> old.toString().equals(after.toString())).isEmpty();
         boolean dryRun = call.flag("dryRun", false);
         if (changed && !dryRun) {
-            KindRoutes.track(kind, turn, id, false, prepared.action());
+            var source = stored.filter(any -> !renews).flatMap(old -> onlyNewSource(old, after));
+            KindRoutes.track(kind, turn, id, false, () -> {
+                if (source.isEmpty() || !format.changeSource(change, source.get())) {
+                    prepared.action().run();
+                }
+            });
         }
         if (!dryRun) {
             var claims = turn.volumes().claims();
             submission.ifPresentOrElse(given -> claims.submitted(id, given), () -> claims.changed(id));
             if (uses.stream().anyMatch(use -> use.claim().finite())) {
                 submission.ifPresent(given -> claims.remember(id, given));
+            }
+            if (!change.images().isEmpty()) {
+                format.pinImages(change);
+            }
+            // A changed definition may have replaced the failed work.
+            if (retriesTasks(change)) {
+                new ActionRoutes(kind, List.of()).run(change, RETRY, JsonText.object());
             }
         }
         var result = JsonText.object()
@@ -85,6 +104,9 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
                 .put("changed", changed)
                 .put("dryRun", dryRun)
                 .put("role", after.path("role").asText(Role.DEFAULT.value()));
+        if (repeats) {
+            result.put("repeats", true);
+        }
         prepared.warnings().forEach(result.putArray("warnings")::add);
         if (dryRun) {
             before.ifPresent(old -> result.put("converted", old.converted()).set("before", old.definition()));
@@ -95,6 +117,29 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         }
         return Answer.json(
                 before.isEmpty() && !dryRun ? 201 : 200, KindRoutes.withOutcome(kind, turn, call, id, result));
+    }
+
+    /** Returns whether the request asks to retry finite work that has failed. */
+    private boolean retriesTasks(Change change) {
+        return change.retry()
+                && kind.actions().stream().anyMatch(action -> action.name().equals(RETRY))
+                && kind.summary(turn, change.id())
+                        .filter(summary -> summary.state() == Workload.State.FAILED)
+                        .flatMap(any -> kind.find(turn, change.id()))
+                        .map(report -> report.toJson(call.resource()).path("lifetime"))
+                        .filter(lifetime -> lifetime.asText().equals("finite"))
+                        .isPresent();
+    }
+
+    /** Returns the new value of {@code source} if nothing else changes. */
+    private static Optional<String> onlyNewSource(ObjectNode before, ObjectNode after) {
+        return Origin.of(after)
+                .source()
+                .filter(any -> !Origin.of(before).equals(Origin.of(after))
+                        && before.deepCopy()
+                                .without("source")
+                                .toString()
+                                .equals(after.deepCopy().without("source").toString()));
     }
 
     /** An update keeps the decision, because another user could not use the workload's files. A kind needs the field to store it. */
@@ -121,10 +166,11 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         return submission;
     }
 
-    /** The run of a schedule was checked with that schedule, and waits for its turn. */
-    private void checkWriters(List<VolumeUse> uses, Optional<Submission> submission) {
+    /** The run of a schedule was checked with that schedule, and waits for its turn. A successor waits until the writer is gone. */
+    private void checkWriters(Change change, List<VolumeUse> uses, Optional<Submission> submission) {
         if (submission.flatMap(Submission::runOf).isEmpty()) {
-            turn.volumes().rejection(uses, submission).ifPresent(message -> {
+            var leaving = change.replaces().stream().flatMap(VolumeUses::spellings).collect(Collectors.toSet());
+            turn.volumes().rejection(uses, submission, leaving).ifPresent(message -> {
                 throw new RejectedException(409, message);
             });
         }

@@ -9,6 +9,7 @@ import io.moorage.workload.format.Values;
 import io.moorage.workload.spec.Origin;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -72,6 +73,47 @@ public interface KindFormat {
     default boolean needsRestart(Turn turn, String id) {
         return false;
     }
+
+    /**
+     * Returns whether a workload has failed, and the action of {@link #prepare} starts it again if {@link Change#retry} is set. Finite
+     * work needs only an action named {@code retry}.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    default boolean restartsOnRetry(Turn turn, String id) {
+        return false;
+    }
+
+    /**
+     * Stores a definition that differs only in {@code source}, and disturbs nothing. By default it returns false, and the action of {@link
+     * #prepare} runs instead.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    default boolean changeSource(Change change, String source) {
+        return false;
+    }
+
+    /**
+     * Returns the digests to which the current version has resolved its images, by tag. If a change {@link Change#movesImages}, the action
+     * of {@link #prepare} runs even for an unchanged definition.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    default Map<String, String> images(Turn turn, String id) {
+        return Map.of();
+    }
+
+    /**
+     * Makes the current version use those of {@link Change#images} that it names. It is called after any action, in the same turn.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    default void pinImages(Change change) {}
 
     /** Returns the IDs of the definitions that are stored, but that {@link WorkloadKind#ids} does not list. */
     default Collection<String> unlistedIds() {

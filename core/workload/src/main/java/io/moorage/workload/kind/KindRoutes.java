@@ -287,6 +287,10 @@ public final class KindRoutes {
         }
         var report = workload.toJson(call.resource());
         kind.definedAs().ifPresent(name -> report.put("definedAs", name));
+        kind.format()
+                .ifPresent(format -> format.images(turn, workload.id())
+                        .forEach((tag, digest) ->
+                                report.withObjectProperty("images").put(tag, digest)));
         if (included.contains("details")) {
             kind.dnsRivals(turn, id).ifPresent(rivals -> report.set("dns", rivals));
         }

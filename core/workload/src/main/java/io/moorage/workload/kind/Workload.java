@@ -505,7 +505,7 @@ public final class Workload {
         return scalable;
     }
 
-    private State state() {
+    State state() {
         var incomplete = readyTotal == 0 && json.path("tasks").isEmpty() ? State.WAITING : State.STARTING;
         return state.orElse(complete ? State.READY : incomplete);
     }

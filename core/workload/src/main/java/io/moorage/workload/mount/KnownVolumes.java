@@ -42,14 +42,7 @@ public final class KnownVolumes {
      * @since 0.6
      */
     public Optional<String> rejection(List<VolumeUse> uses) {
-        return uses.stream()
-                .flatMap(use -> use.names().stream()
-                        .flatMap(name -> find(use.role(), name)
-                                .map(ClusterVolume::writers)
-                                .orElse(VolumeWriters.NONE)
-                                .rejection(name, use.claim())
-                                .stream()))
-                .findFirst();
+        return rejection(uses, Set.of());
     }
 
     /**
@@ -58,8 +51,31 @@ public final class KnownVolumes {
      * @since 0.6
      */
     public Optional<String> rejection(List<VolumeUse> uses, Optional<Submission> submission) {
+        return rejection(uses, submission, Set.of());
+    }
+
+    /**
+     * Returns that error message as if some workloads had been removed.
+     *
+     * @param leaving their names, as in {@link io.moorage.api.VolumeWriter}
+     * @since 0.6
+     */
+    public Optional<String> rejection(List<VolumeUse> uses, Optional<Submission> submission, Set<String> leaving) {
         return rejection(
-                uses.stream().map(use -> use.with(use.claim().with(submission))).toList());
+                uses.stream().map(use -> use.with(use.claim().with(submission))).toList(), leaving);
+    }
+
+    private Optional<String> rejection(List<VolumeUse> uses, Set<String> leaving) {
+        return uses.stream()
+                .flatMap(use -> use.names().stream()
+                        .flatMap(name -> writers(use.role(), name, leaving).rejection(name, use.claim()).stream()))
+                .findFirst();
+    }
+
+    private VolumeWriters writers(Role role, String name, Set<String> leaving) {
+        var all = find(role, name).map(ClusterVolume::writers).orElse(VolumeWriters.NONE);
+        var staying = all.claims().stream().filter(claim -> !leaving.contains(claim.workload()));
+        return new VolumeWriters(all.many(), staying.toList(), all.tasks());
     }
 
     /** Observes an event, and returns whether it was only about volumes. */

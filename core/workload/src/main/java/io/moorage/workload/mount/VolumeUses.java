@@ -28,6 +28,17 @@ public final class VolumeUses {
                 definition.path("id").asText());
     }
 
+    /** Returns how claims may spell a workload that is given as {@code KIND:ID}, with the kind that serves it. */
+    public static Stream<String> spellings(String name) {
+        var parts = name.split(":", 2);
+        var kinds = switch (parts[0]) {
+            case "batch", "cron" -> Stream.of("job", "workflow");
+            case "pod" -> Stream.of("service");
+            default -> Stream.of(parts[0]);
+        };
+        return kinds.map(kind -> VolumeWriter.name(kind, parts[parts.length - 1]));
+    }
+
     /** Returns the value of the field {@code writers} in the entry of a volume. */
     public static Optional<VolumeClaim.Writers> writers(JsonNode volume) {
         return volume.optional("writers")

@@ -125,6 +125,12 @@ public record TaskOptions(
                 outputs, other, stopTimeout, origin, token, mounts, python, models, submitter, confinement);
     }
 
+    /** Returns a copy with another origin. */
+    public TaskOptions withOrigin(Optional<Origin> other) {
+        return new TaskOptions(
+                outputs, notifications, stopTimeout, other, token, mounts, python, models, submitter, confinement);
+    }
+
     /** Returns a copy with other named volumes. */
     public TaskOptions withMounts(List<NamedMount> others) {
         return new TaskOptions(

@@ -3,6 +3,7 @@ package io.moorage.batch.engine;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobFormatWriter;
+import io.moorage.framework.model.ImageTag;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -35,8 +37,12 @@ public final class Submissions {
         this.outputs = outputs;
     }
 
-    /** Validates a definition without changing any state. */
-    public Result<Plan> plan(Turn turn, String id, List<JobDefinition> given) {
+    /**
+     * Validates a definition without changing any state.
+     *
+     * @param otherImages whether a tag is to get another digest, so that no earlier result can stay
+     */
+    public Result<Plan> plan(Turn turn, String id, List<JobDefinition> given, boolean otherImages) {
         var existing = state.members(id);
         if (existing.isEmpty()
                 || existing.getFirst().removing()
@@ -44,11 +50,33 @@ public final class Submissions {
             return commands.newJobs(turn, turn.caller(), given, List.of())
                     .map(jobs -> new Plan(definitions(jobs), () -> commands.add(turn, jobs), List.of()));
         }
+        if (otherImages) {
+            return replace(turn, id, given);
+        }
         var previous = definitions(existing);
         return JobAdmission.admit(turn.caller(), given, previous)
                 .flatMap(jobs -> hasSameTasks(existing, jobs)
                         ? new Result.Ok<>(new Plan(jobs, () -> redefine(turn, jobs), List.of()))
                         : correct(turn, id, jobs).orElseGet(() -> replace(turn, id, given)));
+    }
+
+    /** Returns the digests that a job or workflow runs, by tag. */
+    public Map<String, String> images(String id) {
+        var digests = new TreeMap<String, String>();
+        for (var job : state.members(id)) {
+            ImageTag.of(job.definition().spec())
+                    .ifPresent(tag -> job.imageDigest().ifPresent(digest -> digests.putIfAbsent(tag, digest)));
+        }
+        return digests;
+    }
+
+    /** Sets the digests of the jobs that have not resolved their tags. */
+    public void pinImages(String id, Map<String, String> digests) {
+        for (var job : state.members(id)) {
+            ImageTag.of(job.definition().spec())
+                    .map(digests::get)
+                    .ifPresent(digest -> state.imageResolved(job, digest));
+        }
     }
 
     private boolean hasSameTasks(List<Job> existing, List<JobDefinition> given) {

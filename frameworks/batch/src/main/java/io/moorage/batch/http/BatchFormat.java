@@ -23,6 +23,7 @@ import io.moorage.workload.spec.Origin;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -59,7 +60,9 @@ record BatchFormat(BatchEngine engine) implements KindFormat {
                 var unused = put.apply(true);
             });
         }
-        var plan = engine.submissions().plan(change.turn(), change.id(), given).orReject();
+        var plan = engine.submissions()
+                .plan(change.turn(), change.id(), given, change.movesImages(images(change.turn(), change.id())))
+                .orReject();
         return new Prepared(JobFormatWriter.EXACT.write(plan.jobs()), plan.action(), plan.warnings());
     }
 
@@ -80,6 +83,16 @@ record BatchFormat(BatchEngine engine) implements KindFormat {
                 .findFirst()
                 .or(() -> stored(id).map(stored -> stored.jobs().getFirst()))
                 .flatMap(job -> job.spec().options().origin());
+    }
+
+    @Override
+    public Map<String, String> images(Turn turn, String id) {
+        return engine.submissions().images(id);
+    }
+
+    @Override
+    public void pinImages(Change change) {
+        engine.submissions().pinImages(change.id(), change.images());
     }
 
     @Override

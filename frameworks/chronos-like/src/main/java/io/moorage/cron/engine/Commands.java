@@ -2,6 +2,7 @@ package io.moorage.cron.engine;
 
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.cron.engine.Instance.Stop;
+import io.moorage.cron.model.BatchWork;
 import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobName;
@@ -13,9 +14,11 @@ import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -68,6 +71,27 @@ public final class Commands {
         var job = JobEdit.apply(turn.now(), before, given, Counters.NONE);
         return Result.unless(
                 obstacle(turn, job, before, pending).map(why -> Refusal.of(Kind.MALFORMED, why)), () -> job);
+    }
+
+    /** Returns the digests that a job's runs use, by tag. */
+    public static Map<String, String> images(Job job) {
+        var byTag = new TreeMap<String, String>();
+        var byStep = job.progress().imageDigests();
+        tags(job).forEach((step, tag) ->
+                Optional.ofNullable(byStep.get(step)).ifPresent(digest -> byTag.putIfAbsent(tag, digest)));
+        return byTag;
+    }
+
+    /** Makes the next runs of a job use these digests, for the tags that it has. */
+    public void pinImages(Job job, Map<String, String> byTag) {
+        var byStep = new HashMap<>(job.progress().imageDigests());
+        tags(job).forEach((step, tag) ->
+                Optional.ofNullable(byTag.get(tag)).ifPresent(digest -> byStep.put(step, digest)));
+        state.put(job.with(job.progress().imageDigests(byStep)));
+    }
+
+    private static Map<String, String> tags(Job job) {
+        return job.definition().batchWork().map(BatchWork::tags).orElse(Map.of());
     }
 
     /** Ends what runs of it; jobs that depend on it alone take its place in time, as in Chronos. */

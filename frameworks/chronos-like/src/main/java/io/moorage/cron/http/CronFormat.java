@@ -2,6 +2,7 @@ package io.moorage.cron.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
+import io.moorage.cron.engine.Commands;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.BatchWork;
@@ -150,6 +151,16 @@ record CronFormat(CronEngine engine, BatchChecks checks, Duration retryAfter) im
     @Override
     public Optional<Origin> origin(Turn turn, String id) {
         return job(id).flatMap(job -> job.definition().spec().options().origin());
+    }
+
+    @Override
+    public Map<String, String> images(Turn turn, String id) {
+        return job(id).map(Commands::images).orElse(Map.of());
+    }
+
+    @Override
+    public void pinImages(Change change) {
+        job(change.id()).ifPresent(job -> engine.commands().pinImages(job, change.images()));
     }
 
     @Override

@@ -68,6 +68,24 @@ public record BatchWork(String text, List<Role> authorRoles, boolean admitted) {
         return definition().has("steps");
     }
 
+    /** Returns the images that a digest can be set for, by step. */
+    public Map<String, String> tags() {
+        var json = definition();
+        var tasks = json.has("steps")
+                ? json.get("steps").properties()
+                : Map.<String, JsonNode>of(ImageTag.NO_STEP, json).entrySet();
+        var tags = new TreeMap<String, String>();
+        for (var task : tasks) {
+            var image = task.getValue().path("image");
+            image.optional("name")
+                    .map(JsonNode::asText)
+                    .filter(name ->
+                            ImageTag.isMutable(name) && !image.path("pull").asText().equals("always"))
+                    .ifPresent(name -> tags.put(task.getKey(), name));
+        }
+        return tags;
+    }
+
     /** Returns whether each run has one task. */
     public boolean isSingleTask() {
         return isSingleTask(definition());

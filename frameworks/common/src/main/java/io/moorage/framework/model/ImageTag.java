@@ -8,6 +8,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.bundle.StoredImage;
+import io.moorage.workload.spec.TaskSpec;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -26,6 +27,13 @@ public final class ImageTag {
     /** Returns whether the name of an image can come to mean another image. */
     public static boolean isMutable(String image) {
         return !image.contains("@") && StoredImage.parse(image).isEmpty();
+    }
+
+    /** Returns the image of a task if {@link #pin} applies to it. */
+    public static Optional<String> of(TaskSpec task) {
+        return task.image()
+                .filter(ImageTag::isMutable)
+                .filter(any -> !task.container().orElseThrow().forcePullImage());
     }
 
     /**

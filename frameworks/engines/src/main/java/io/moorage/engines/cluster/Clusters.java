@@ -1,5 +1,6 @@
 package io.moorage.engines.cluster;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
@@ -9,6 +10,7 @@ import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.DemandCodes;
+import io.moorage.engines.model.StoredForm;
 import io.moorage.engines.records.EngineRecords;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.framework.state.VolumeLosses;
@@ -166,6 +168,23 @@ public final class Clusters implements VolumeOwner {
         historiesOf(cluster).forEach((key, history) -> histories.put(key, history.withoutFailures()));
         handOvers.remove(cluster.id());
         changed.add(cluster.id());
+    }
+
+    /** Stores another value of the field {@code source}, and keeps the cluster's failures. */
+    public void setSource(Cluster cluster, String source) {
+        var definition = cluster.definition().<ObjectNode>deepCopy().put("source", source);
+        clusters.put(cluster.id(), cluster.with(new StoredForm(cluster.template(), definition)));
+        specs.remove(cluster.id());
+        changed.add(cluster.id());
+    }
+
+    /** Returns the digests that a cluster runs, by tag. */
+    public Map<String, String> digests(Cluster cluster) {
+        return images.digests(cluster);
+    }
+
+    public void pinImages(Cluster cluster, Map<String, String> digests) {
+        images.set(cluster, digests);
     }
 
     /** The tag of such a cluster's image may have been corrected. */

@@ -8,6 +8,7 @@ import io.moorage.engines.model.Component;
 import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.state.StateTable;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -28,11 +29,7 @@ record ImagePins(Clusters clusters, StateTable<Digests> table) {
     }
 
     private static Optional<String> tag(Component component) {
-        return component
-                .task()
-                .image()
-                .filter(ImageTag::isMutable)
-                .filter(any -> !component.task().container().orElseThrow().forcePullImage());
+        return ImageTag.of(component.task());
     }
 
     /** Tasks that have reported no digest may run the image that the agents have, so only a new start asks for the newest. */
@@ -74,11 +71,28 @@ record ImagePins(Clusters clusters, StateTable<Digests> table) {
         store(cluster, digests);
     }
 
+    /** Sets the digests of the tags that a cluster uses. The tasks that run another one are replaced. */
+    void set(Cluster cluster, Map<String, String> wanted) {
+        var before = digests(cluster);
+        var after = digests(cluster);
+        clusters.spec(cluster).components().values().stream()
+                .flatMap(component -> tag(component).stream())
+                .filter(wanted::containsKey)
+                .forEach(image -> after.put(image, wanted.get(image)));
+        store(cluster, after);
+        for (var task : clusters.instances(cluster.id())) {
+            clusters.component(task)
+                    .flatMap(ImagePins::tag)
+                    .filter(image -> before.containsKey(image) && !Objects.equals(before.get(image), after.get(image)))
+                    .ifPresent(any -> clusters.putInstance(task.outdated()));
+        }
+    }
+
     void forget(Cluster cluster) {
         table.remove(cluster.id());
     }
 
-    private Map<String, String> digests(Cluster cluster) {
+    Map<String, String> digests(Cluster cluster) {
         return new TreeMap<>(table.get(cluster.id()).map(Digests::byImage).orElse(Map.of()));
     }
 

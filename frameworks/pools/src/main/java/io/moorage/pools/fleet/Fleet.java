@@ -1,6 +1,7 @@
 package io.moorage.pools.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Resources;
@@ -175,6 +176,12 @@ public final class Fleet {
                 .filter(rental -> rental.phase() == Rental.Phase.REQUESTED
                         && !createCall(pool.spec(), rental).equals(createCall(spec, rental)))
                 .forEach(rental -> put(rental.in(Rental.Phase.TERMINATING, now))));
+    }
+
+    /** Stores another value of the field {@code source}, and keeps the pool's lifetime. */
+    public void setSource(Pool pool, String source) {
+        var definition = pool.definition().<ObjectNode>deepCopy().put("source", source);
+        put(new Pool(pool.spec(), definition, pool.phase(), pool.reached(), pool.boot(), pool.removeAt()));
     }
 
     /** Starts the removal of a pool. Only a list from after this call can end it. */
