@@ -55,7 +55,7 @@ record CatalogEntry(
                 definition.isPod() ? "pod" : "service",
                 app.id().value(),
                 definition.roles().role(),
-                definition.networking(),
+                state.routes().networking(app),
                 definition.routing(),
                 state.routes().published(app),
                 () -> backends(state, app, serving.get()));

@@ -42,7 +42,7 @@ record PublishedWorkload(RoutesPublished.Entry published, List<String> granted) 
     /** Returns its wishes, whether they are granted or not. */
     List<Claim> wishes() {
         return HostRoutes.of(networking(), true).stream()
-                .map(route -> new Claim(workload().name(), workload().role(), route, true, 0))
+                .map(route -> new Claim(workload().name(), workload().role(), route, true, 0, Optional.empty()))
                 .toList();
     }
 

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ final class ChangeSet {
     private final Map<AppId, Function<Instant, App>> apps = new HashMap<>();
     private final Map<GroupPath, Optional<Group>> groups = new LinkedHashMap<>();
     private final Map<AppId, Instant> imageSources = new HashMap<>();
+    private final Map<AppId, App> amended = new LinkedHashMap<>();
     private Instant version;
 
     ChangeSet(ServiceState state, Turn turn) {
@@ -56,6 +58,11 @@ final class ChangeSet {
         apps.put(step.appId(), inVersion);
     }
 
+    /** Changes an app within its version, and leaves its deployment as it is. */
+    void amend(App app) {
+        amended.put(app.id(), app);
+    }
+
     /** Lets an app's new configuration run the digests of an earlier one. */
     void keepImages(AppId id, Instant configVersion) {
         imageSources.put(id, configVersion);
@@ -79,7 +86,9 @@ final class ChangeSet {
 
     /** Returns an app as it will be after the change. */
     Optional<App> app(AppId id) {
-        return steps.containsKey(id) ? Optional.ofNullable(apps.get(id)).map(app -> app.apply(version)) : state.app(id);
+        return steps.containsKey(id)
+                ? Optional.ofNullable(apps.get(id)).map(app -> app.apply(version))
+                : Optional.ofNullable(amended.get(id)).or(() -> state.app(id));
     }
 
     /** Returns the settings that will bind the caller after the change: its own and the operator's. */
@@ -98,9 +107,11 @@ final class ChangeSet {
 
     /** Returns a cycle among new dependencies. Apps with a cycle that an earlier release stored stay manageable. */
     List<String> cycle() {
-        var order = order(steps.keySet());
-        for (var id : apps.keySet()) {
-            if (!dependencies(app(id)).equals(dependencies(state.app(id)))) {
+        var ids = new LinkedHashSet<>(steps.keySet());
+        ids.addAll(amended.keySet());
+        var order = order(ids);
+        for (var id : ids) {
+            if (app(id).isPresent() && !dependencies(app(id)).equals(dependencies(state.app(id)))) {
                 order.level(id.value());
             }
         }
@@ -188,6 +199,7 @@ final class ChangeSet {
             }
             app(id).ifPresentOrElse(app -> state.put(app, turn.caller().principal()), () -> state.removeApp(id));
         }
+        amended.values().forEach(state::put);
         if (!steps.isEmpty()) {
             state.start(deployment);
         }

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What users ask for. Each either changes the state and says under which deployment, or is refused and changes nothing. */
@@ -81,17 +82,26 @@ public final class Commands {
 
     /** Returns the definition that {@link #update} would store, or its rejection. Changes nothing. */
     public Result<AppDefinition> preview(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
-        return readUpdate(view(turn), id, body, partial).flatMap(given -> preview(turn, given, force));
+        return readUpdate(view(turn), id, body, partial).flatMap(given -> preview(turn, given, PutOptions.NONE, force));
     }
 
     /** Creates or replaces a definition that has already been read. */
     public Result<Change> put(Turn turn, AppDefinition definition, boolean force) {
-        return changes(turn).want(definition).apply(force);
+        return put(turn, definition, PutOptions.NONE, force);
+    }
+
+    public Result<Change> put(Turn turn, AppDefinition definition, PutOptions options, boolean force) {
+        return changes(turn).with(options).want(definition).apply(force);
+    }
+
+    /** Makes an app's current configuration run these digests, for the tags that it uses. */
+    public void pinImages(App app, Map<String, String> digests) {
+        new ImagePins(state).pin(app, digests);
     }
 
     /** Returns the definition that {@link #put} would store, or its rejection. */
-    public Result<AppDefinition> preview(Turn turn, AppDefinition given, boolean force) {
-        var change = changes(turn).want(given);
+    public Result<AppDefinition> preview(Turn turn, AppDefinition given, PutOptions options, boolean force) {
+        var change = changes(turn).with(options).want(given);
         return Result.unless(change.validate(force), () -> change.definition(given.id()));
     }
 

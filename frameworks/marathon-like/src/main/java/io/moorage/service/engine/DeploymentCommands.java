@@ -91,6 +91,15 @@ public final class DeploymentCommands {
 
     /** Restores the configuration of an earlier version, overriding any open deployment. The instance count stays. */
     public Result<Change> rollBack(Turn turn, App app, App target) {
+        var owner = app.definition().owner();
+        if (owner.isPresent() && target.definition().origin().isEmpty()) {
+            return Result.refused(
+                    Kind.CONFLICT,
+                    "Cannot roll back '%s': that version is in the older syntax, which cannot belong to %s '%s'. Choose a later version.",
+                    app.id(),
+                    owner.get().kind(),
+                    owner.get().id());
+        }
         var changes = new JointChange(state, turn).asRollback();
         changes.wantAgain(
                 target, target.definition().withInstances(app.definition().instances()));

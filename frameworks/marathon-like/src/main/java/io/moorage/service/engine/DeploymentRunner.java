@@ -101,7 +101,7 @@ final class DeploymentRunner {
                         : own)
                 .orElseGet(() -> Plan.removal(state.instances(id)));
         int seconds =
-                recovered && !held && step.stage() == deployment.stage() && !deployment.halted() && !onlyScales(step)
+                recovered && !held && step.stage() == deployment.stage() && !deployment.halted() && hasDeadline(step)
                         ? rollout(id).progressDeadlineSeconds()
                         : 0;
         var progress = known.progress.extended(preparing).after(plan, seconds, now);
@@ -125,7 +125,15 @@ final class DeploymentRunner {
         return plan;
     }
 
-    /** Such a step has no deadline: it waits for quota or room, and undoing it would only stop the instances that fitted. */
+    /** An operator must learn that its service does not grow, or it would wait for ever. */
+    private boolean hasDeadline(Step step) {
+        return !onlyScales(step)
+                || state.app(step.appId())
+                        .flatMap(app -> app.definition().owner())
+                        .isPresent();
+    }
+
+    /** Such a step waits for quota or room. It is never undone, which would only stop the instances that fitted. */
     private boolean onlyScales(Step step) {
         return step.action() == Action.ScaleApplication
                 && state.app(step.appId()).stream()
@@ -255,6 +263,7 @@ final class DeploymentRunner {
             state.put(app.id(), state.history(app.id()).with(new AppHistory.Outcome(app.version(), failure, false)));
             if (app.rollout().autoRollback()
                     && !deployment.rollback()
+                    && !onlyScales(deployment.step(app.id()))
                     && history.lastHealthy(app.id()).isPresent()) {
                 rollBack(turn, failed);
             }

@@ -10,6 +10,7 @@ import io.moorage.service.engine.stored.ImageDigests;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -61,6 +62,23 @@ record ImagePins(ServiceState state) {
                 .forEach((image, digest) -> add(id, new ImageDigests.Entry(configVersion, image, digest)));
     }
 
+    /** Sets the digests of the tags that an app uses. */
+    void pin(App app, Map<String, String> wanted) {
+        for (var task : app.definition().tasks()) {
+            ImageTag.of(task.spec())
+                    .filter(any -> app.definition().behavior().pinsImages())
+                    .ifPresent(image -> Optional.ofNullable(wanted.get(image))
+                            .filter(digest -> !digest(app, image).equals(Optional.of(digest)))
+                            .ifPresent(digest ->
+                                    add(app.id(), new ImageDigests.Entry(app.configVersion(), image, digest))));
+        }
+    }
+
+    /** Returns whether a configuration has resolved one of these tags differently. */
+    boolean differ(AppId id, Instant configVersion, Map<String, String> wanted) {
+        return digests(id).differ(configVersion, wanted);
+    }
+
     /** Returns whether the images have worked. Otherwise a restart resolves the tags again, which may have been corrected. */
     boolean haveWorked(App app) {
         var digests = digests(app.id());
@@ -72,7 +90,7 @@ record ImagePins(ServiceState state) {
     }
 
     boolean differ(AppId id, Instant one, Instant other) {
-        return digests(id).differ(one, other);
+        return differ(id, one, digests(id).of(other));
     }
 
     private void add(AppId id, ImageDigests.Entry entry) {

@@ -81,6 +81,7 @@ final class JointChange {
     /** The configuration version to which each app returns. */
     private final Map<AppId, Instant> restored = new HashMap<>();
 
+    private PutOptions options = PutOptions.NONE;
     private boolean rollback;
     private boolean wipe;
     private int groups;
@@ -103,6 +104,12 @@ final class JointChange {
     /** Marks the change as a rollback, which has no canaries. Call this first. */
     JointChange asRollback() {
         rollback = true;
+        return this;
+    }
+
+    /** Sets the options for all apps. Call this first. */
+    JointChange with(PutOptions given) {
+        options = given;
         return this;
     }
 
@@ -212,21 +219,31 @@ final class JointChange {
         } else if (current.isEmpty()) {
             apps++;
             add(assigned.get(), Action.StartApplication, false, at -> App.created(assigned.get(), at, false));
-        } else if (assigned.equals(before) && !undoesRestart(current.get())) {
+        } else if (options.restart() && ServiceWriter.runTheSameTasks(assigned.get(), before.orElseThrow())) {
+            restart(current.get(), assigned.get());
+        } else if (assigned.equals(before) && !needsOtherInstances(current.get())) {
             unchanged.add(current.get().version());
+        } else if (!rollback
+                && !needsOtherInstances(current.get())
+                && ServiceWriter.differOnlyInRelations(assigned.get(), before.orElseThrow())) {
+            // A new version would wake a service, run a finished one again, and override an open deployment.
+            unchanged.add(current.get().version());
+            changes.amend(current.get().with(assigned.get()));
         } else {
             change(current.get(), assigned.get());
         }
         return this;
     }
 
-    /** Returns an app to an earlier version. If it has been removed since, it gets back the volumes that are kept. */
+    /** Returns an app to an earlier version, but not to its earlier owner. If it has been removed since, it gets back the volumes that are kept. */
     void wantAgain(App earlier, AppDefinition definition) {
         if (state.app(earlier.id()).isEmpty()) {
             revived.add(earlier);
         }
         restored.put(earlier.id(), earlier.configVersion());
-        want(definition);
+        want(state.app(earlier.id())
+                .map(current -> definition.withSourceOf(current.definition()))
+                .orElse(definition));
     }
 
     /** Gives an app the role that its top-level group enforces. An app that already has another role may keep it. */
@@ -286,21 +303,23 @@ final class JointChange {
         return admitted;
     }
 
-    private boolean undoesRestart(App current) {
+    private boolean needsOtherInstances(App current) {
         return (rollback && !state.instances(current.id()).stream().allMatch(current::matches))
-                || restoresOtherImages(current.id(), current.configVersion());
+                || wantsOtherImages(current.id(), current.configVersion());
     }
 
-    private boolean restoresOtherImages(AppId id, Instant configVersion) {
-        return restored.containsKey(id) && new ImagePins(state).differ(id, restored.get(id), configVersion);
+    private boolean wantsOtherImages(AppId id, Instant configVersion) {
+        var pins = new ImagePins(state);
+        return (restored.containsKey(id) && pins.differ(id, restored.get(id), configVersion))
+                || pins.differ(id, configVersion, options.images());
     }
 
     private void change(App current, AppDefinition wanted) {
         UnaryOperator<Instant> scaledAt =
                 at -> wanted.instances() == current.definition().instances() ? current.lastScalingAt() : at;
-        if (!ServiceWriter.runTheSameTasks(wanted, current.definition()) || undoesRestart(current)) {
+        if (!ServiceWriter.runTheSameTasks(wanted, current.definition()) || needsOtherInstances(current)) {
             var same = history.runningConfigs(wanted).stream()
-                    .filter(config -> !restoresOtherImages(wanted.id(), config))
+                    .filter(config -> !wantsOtherImages(wanted.id(), config))
                     .toList();
             Optional.ofNullable(restored.get(wanted.id()))
                     .or(() -> same.stream().findFirst())
@@ -329,18 +348,22 @@ final class JointChange {
 
     /** Replaces all instances of an app that stays what it is. */
     JointChange restart(App current) {
+        return restart(current, current.definition());
+    }
+
+    private JointChange restart(App current, AppDefinition wanted) {
         if (new ImagePins(state).haveWorked(current)) {
             changes.keepImages(current.id(), current.configVersion());
         }
         add(
-                current.definition(),
+                wanted,
                 Action.RestartApplication,
                 true,
                 at -> new App(
-                        current.definition(),
+                        wanted,
                         at,
                         at,
-                        current.lastScalingAt(),
+                        wanted.instances() == current.definition().instances() ? current.lastScalingAt() : at,
                         List.of(),
                         current.createdAt(),
                         current.pathsNeedOptIn()));
@@ -409,7 +432,8 @@ final class JointChange {
                 state.routes(),
                 () -> Stream.concat(state.apps().stream().map(App::id), listed.stream())
                         .distinct()
-                        .flatMap(id -> changes.app(id).stream()));
+                        .flatMap(id -> changes.app(id).stream()),
+                options.replaces());
         changed.stream()
                 .filter(app -> refusal.isEmpty())
                 .forEach(app -> rules.checkConflicts(app, state.app(app.id())).ifPresent(this::refuse));

@@ -1,6 +1,7 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.Role;
+import io.moorage.api.VolumeWriter;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.framework.model.Refusal;
@@ -21,9 +22,12 @@ public final class RouteRules {
     private final Predicate<Role> owned;
     private final RouteOwners owners;
     private final Supplier<Stream<App>> appsAfterwards;
+    private final List<String> replaced;
     private @Nullable Map<String, List<Claim>> byHost;
 
-    RouteRules(Requester caller, RouteOwners owners, Supplier<Stream<App>> appsAfterwards) {
+    /** @param replaced the workloads that are about to give up their routes, as {@code KIND:ID} */
+    RouteRules(Requester caller, RouteOwners owners, Supplier<Stream<App>> appsAfterwards, List<String> replaced) {
+        this.replaced = replaced;
         owned = caller::owns;
         this.owners = owners;
         this.appsAfterwards = appsAfterwards;
@@ -57,10 +61,22 @@ public final class RouteRules {
                 .flatMap(own -> claims(own.route().host())
                         .filter(other -> !(other.owner().equals(own.owner())
                                 && other.route().equals(own.route())))
+                        .filter(other -> !mayWaitFor(own, other))
                         .flatMap(other -> conflict(own, other, kept, owned).stream()))
                 .findFirst()
                 .or(() -> sharedAcmeHost(app, stored).map(RouteRules::inUse))
                 .map(message -> Refusal.of(Refusal.Kind.CONFLICT, message));
+    }
+
+    /** An operator passes a route from one of its services to another, which queues for it meanwhile. */
+    private boolean mayWaitFor(Claim own, Claim other) {
+        var names = other.ofApp()
+                ? Stream.of("service", "pod").map(kind -> VolumeWriter.name(kind, other.owner()))
+                : Stream.of(other.owner());
+        return owned.test(other.role())
+                && !own.owner().equals(other.owner())
+                && ((own.operator().isPresent() && own.operator().equals(other.operator()))
+                        || names.anyMatch(replaced::contains));
     }
 
     /** A certificate applies to all routes of its host name, and turns on their redirects. */

@@ -122,9 +122,14 @@ record VersionHistory(ServiceState state) {
         return state.history(app.id())
                 .healthy()
                 .flatMap(version -> state.version(app.id(), version).stream())
-                .filter(earlier -> earlier.definition().differsBeyondCount(app.definition())
+                .filter(earlier -> isOtherConfiguration(earlier.definition(), app.definition())
                         || (restarting && !earlier.configVersion().equals(app.configVersion())))
                 .findFirst();
+    }
+
+    private static boolean isOtherConfiguration(AppDefinition earlier, AppDefinition current) {
+        return earlier.differsBeyondCount(current)
+                && !ServiceWriter.differOnlyInRelations(earlier.withInstances(current.instances()), current);
     }
 
     /** Returns the configuration versions of the live instances that already have the given configuration. */

@@ -102,6 +102,16 @@ public final class ServiceWriter {
         return tasks.isPresent() && tasks.equals(tasks(other));
     }
 
+    /** Returns whether two definitions in the format differ only in {@code source} and {@code after}, which no instance depends on. */
+    public static boolean differOnlyInRelations(AppDefinition one, AppDefinition other) {
+        return !isImported(one)
+                && !isImported(other)
+                && !(one.origin().equals(other.origin()) && one.dependencies().equals(other.dependencies()))
+                && write(one.withSourceOf(other).withDependencies(other.dependencies()))
+                        .toString()
+                        .equals(write(other).toString());
+    }
+
     private static boolean isImported(AppDefinition app) {
         return Syntax.of(app.spec()) == Syntax.IMPORTED;
     }

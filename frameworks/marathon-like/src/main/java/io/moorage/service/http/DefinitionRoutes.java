@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.service.engine.PutOptions;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.format.StoredForm;
@@ -76,7 +77,7 @@ record DefinitionRoutes(ServiceEngine engine) {
 
     private Response apply(Turn turn, Call call, AppDefinition given) {
         if (call.flag("dryRun", false)) {
-            var after = require(engine.commands().preview(turn, given, force(call)));
+            var after = require(engine.commands().preview(turn, given, PutOptions.NONE, force(call)));
             return Answer.json(200, JsonText.object().set("definition", AppWriter.write(after)));
         }
         return MarathonAnswer.changed(engine.commands().put(turn, given, force(call)));

@@ -3,6 +3,7 @@ package io.moorage.service.http;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.Response;
+import io.moorage.service.engine.PutOptions;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
@@ -50,7 +51,7 @@ public final class PodKind extends ServiceKind {
     }
 
     private AppDefinition preview(Change change, AppDefinition pod) {
-        return require(engine.commands().preview(change.turn(), pod, change.force()));
+        return require(engine.commands().preview(change.turn(), pod, PutOptions.NONE, change.force()));
     }
 
     private static AppDefinition read(Cursor definition) {

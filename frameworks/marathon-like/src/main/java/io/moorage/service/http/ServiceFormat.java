@@ -7,6 +7,7 @@ import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Syntax;
 import io.moorage.service.engine.HostRoutes;
+import io.moorage.service.engine.PutOptions;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.format.ImportedEdit;
@@ -31,6 +32,7 @@ import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.SharedFields;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -67,11 +69,14 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
                     "Cannot add or remove 'containers' in '%s', which has persistent volumes or is in the older syntax. Use another ID, or first apply what 'moor convert' prints."
                             .formatted(change.id()));
         }
+        var options =
+                new PutOptions(change.retry() && restartsOnRetry(turn, change.id()), change.images(), change.replaces());
         var after = engine.commands()
-                .preview(turn, given, change.force())
+                .preview(turn, given, options, change.force())
                 .orElseThrow(refusal -> rejection(refusal, given));
-        Runnable store = () ->
-                engine.commands().put(turn, given, change.force()).orElseThrow(refusal -> rejection(refusal, given));
+        Runnable store = () -> engine.commands()
+                .put(turn, given, options, change.force())
+                .orElseThrow(refusal -> rejection(refusal, given));
         return new Prepared(
                 ServiceWriter.write(after),
                 store,
@@ -98,7 +103,25 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
 
     @Override
     public Optional<Origin> origin(Turn turn, String id) {
-        return app(id).flatMap(app -> app.definition().spec().options().origin());
+        return app(id).flatMap(app -> app.definition().origin());
+    }
+
+    @Override
+    public boolean restartsOnRetry(Turn turn, String id) {
+        return app(id).filter(app -> ServiceKind.hasFailed(engine, app, turn.now()))
+                .isPresent();
+    }
+
+    @Override
+    public Map<String, String> images(Turn turn, String id) {
+        return app(id).<Map<String, String>>map(
+                        app -> engine.state().history(app.id()).digests().of(app.configVersion()))
+                .orElse(Map.of());
+    }
+
+    @Override
+    public void pinImages(Change change) {
+        app(change.id()).ifPresent(app -> engine.commands().pinImages(app, change.images()));
     }
 
     @Override

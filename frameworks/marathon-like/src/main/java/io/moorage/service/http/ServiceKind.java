@@ -317,27 +317,46 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
         if (engine.state().deploymentOf(app.id()).filter(Deployment::paused).isPresent()) {
             workload.paused();
         }
-        if (ready == desired && engine.state().deploymentsOf(app.id()).isEmpty()) {
+        if (isSettled(engine, app)) {
             return engine.exitedSidecars(app, instances).map(workload::message).orElse(workload);
         }
-        var failure = engine.state().history(app.id()).outcome(app.version()).flatMap(AppHistory.Outcome::failure);
-        if (failure.isPresent()
-                && engine.state().deploymentsOf(app.id()).stream()
-                        .anyMatch(open -> open.failure().isPresent())) {
+        var failure = failure(engine, app, now);
+        if (failure.isPresent()) {
             return workload.state(Workload.State.FAILED).message(failure.get());
-        }
-        var exits = engine.state().history(app.id()).exits().stream()
-                .filter(exit -> exit.version().equals(app.version())
-                        && exit.at().plus(EXIT_WINDOW).isAfter(now))
-                .toList();
-        if (exits.size() >= FAILED_AFTER_EXITS) {
-            return workload.state(Workload.State.FAILED)
-                    .message(exits.getFirst().sentence());
         }
         long outdated =
                 instances.stream().filter(instance -> !app.matches(instance)).count();
         return workload.state(instances.isEmpty() ? Workload.State.WAITING : Workload.State.STARTING)
                 .message(outdated == 0 ? "" : outdated + " left to replace");
+    }
+
+    private static boolean isSettled(ServiceEngine engine, App app) {
+        return engine.state().deploymentsOf(app.id()).isEmpty()
+                && engine.state().instances(app.id()).stream()
+                                .filter(Instance::works)
+                                .count()
+                        == engine.desired(app);
+    }
+
+    /** Returns whether an app or pod is reported as failed. */
+    static boolean hasFailed(ServiceEngine engine, App app, Instant now) {
+        return !isSettled(engine, app) && failure(engine, app, now).isPresent();
+    }
+
+    /** Returns why the deployment has halted, or else why the instances keep exiting. */
+    private static Optional<String> failure(ServiceEngine engine, App app, Instant now) {
+        var history = engine.state().history(app.id());
+        var exits = history.exits().stream()
+                .filter(exit -> exit.version().equals(app.version())
+                        && exit.at().plus(EXIT_WINDOW).isAfter(now))
+                .toList();
+        return history.outcome(app.version())
+                .flatMap(AppHistory.Outcome::failure)
+                .filter(any -> engine.state().deploymentsOf(app.id()).stream()
+                        .anyMatch(open -> open.failure().isPresent()))
+                .or(() -> exits.size() >= FAILED_AFTER_EXITS
+                        ? Optional.of(exits.getFirst().sentence())
+                        : Optional.empty());
     }
 
     boolean serves(App app) {

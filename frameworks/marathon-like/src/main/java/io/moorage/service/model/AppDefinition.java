@@ -6,6 +6,7 @@ import io.moorage.api.VolumeSettings;
 import io.moorage.workload.child.Owner;
 import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.mount.NamedMount;
+import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeSpec;
 import java.time.Duration;
@@ -94,6 +95,23 @@ public record AppDefinition(
     public AppDefinition withNetworking(Networking changed) {
         return new AppDefinition(
                 id, spec, instances, changed, healthChecks, backoff, lifecycle, labels, roles, dependencies, options);
+    }
+
+    public AppDefinition withDependencies(List<String> changed) {
+        return new AppDefinition(
+                id, spec, instances, networking, healthChecks, backoff, lifecycle, labels, roles, changed, options);
+    }
+
+    /** Returns the field {@code source}, if the app is defined in the format {@code moorage: 1}. */
+    public Optional<Origin> origin() {
+        return spec.options().origin();
+    }
+
+    /** Returns a copy with another definition's {@code source}, if both are in the format {@code moorage: 1}. */
+    public AppDefinition withSourceOf(AppDefinition other) {
+        return origin().isPresent() && other.origin().isPresent()
+                ? withSpec(spec.withOptions(spec.options().withOrigin(other.origin())))
+                : this;
     }
 
     /** Whether running instances of {@code other} must be replaced; a changed count, visibility or notification replaces none. */

@@ -16,7 +16,7 @@ import java.util.Map;
  * @param sameConfigs earlier configuration versions that equal this one and still had instances when it was stored
  * @param createdAt the first version, or the epoch for an app from before release 0.3
  * @param pathsNeedOptIn whether it was created under the defaults of release 0.2
- * @param routePositions by host name and path, its position behind the apps that already had the route; 0 if absent
+ * @param routePositions by host name and path, or by published port, its position behind the apps that already had it; 0 if absent
  */
 public record App(
         AppDefinition definition,
@@ -61,15 +61,13 @@ public record App(
 
     /** Returns a copy with another count in the same version. It is for planning and reports, and must not be stored. */
     public App withInstances(int count) {
+        return with(definition.withInstances(count));
+    }
+
+    /** Returns a copy with another definition in the same version. */
+    public App with(AppDefinition changed) {
         return new App(
-                definition.withInstances(count),
-                version,
-                configVersion,
-                lastScalingAt,
-                sameConfigs,
-                createdAt,
-                pathsNeedOptIn,
-                routePositions);
+                changed, version, configVersion, lastScalingAt, sameConfigs, createdAt, pathsNeedOptIn, routePositions);
     }
 
     public App withRoutePositions(Map<String, Integer> positions) {

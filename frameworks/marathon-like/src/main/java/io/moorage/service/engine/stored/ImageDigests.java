@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.workload.state.StoredJson;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,9 +31,8 @@ public record ImageDigests(List<Entry> entries) {
         return found;
     }
 
-    /** Returns whether two configurations have resolved a tag differently. */
-    public boolean differ(Instant one, Instant other) {
-        var others = of(other);
+    /** Returns whether a configuration has resolved one of these tags differently. */
+    public boolean differ(Instant one, Map<String, String> others) {
         return of(one).entrySet().stream()
                 .anyMatch(entry ->
                         !others.getOrDefault(entry.getKey(), entry.getValue()).equals(entry.getValue()));
