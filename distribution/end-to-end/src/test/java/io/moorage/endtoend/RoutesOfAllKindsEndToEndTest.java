@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +27,7 @@ class RoutesOfAllKindsEndToEndTest {
     private static final String SERVER =
             "mkdir -p www && cd www && echo %s >index.html && exec python3 -m http.server %s";
 
-    private final LocalCluster cluster = new LocalCluster("marathon-like", "batch", "engines");
+    private final LocalCluster cluster = new LocalCluster("marathon-like", "batch", "chronos-like", "engines");
     private final int port = Ports.free();
     private MoorProcess proxy;
 
@@ -100,6 +101,80 @@ class RoutesOfAllKindsEndToEndTest {
         });
 
         assertThat(get("crew.localhost")).startsWith("HTTP/1.1 200").endsWith("crew\n");
+    }
+
+    @Test
+    void shouldFailNoRequestWhileAServiceIsRenamedAndBack() throws IOException {
+        int published = Ports.free();
+        startShop("old", "v1", published);
+        awaitPage("shop.localhost", "v1");
+        var load = new HttpLoad("shop.localhost", List.of(port, published));
+
+        try (load) {
+            cluster.await("requests succeed", () -> load.successes().containsKey("POST v1"));
+            startShop("new", "v2", published);
+            assertThat(load.successes()).doesNotContainKey("GET v2");
+            remove("service/old?force=true");
+            cluster.await("the new name serves", () -> load.successes().containsKey("POST v2"));
+
+            startShop("old", "v3", published);
+            assertThat(load.successes()).doesNotContainKey("GET v3");
+            remove("service/new?force=true");
+            cluster.await("the old name serves", () -> load.successes().containsKey("POST v3"));
+        }
+
+        remove("service/old?force=true");
+        assertThat(load.failures()).isEmpty();
+    }
+
+    @Test
+    void shouldAcceptTheNextWriterOfAVolumeRightAfterARemoval() throws IOException {
+        var writer = """
+                {"moorage": 1, "kind": "%s", "id": "%s", "command": "sleep 1000", %s
+                 "volumes": {"data": {"name": "orders", "size": "16MiB"}}}""";
+        var schedule = writer.formatted("job", "nightly", "\"schedule\": \"@yearly\",");
+        put("service", writer.formatted("service", "db", ""));
+        awaitReady("db");
+        assertThat(send("PUT", "cron?dryRun=true", schedule)).startsWith("HTTP/1.1 409");
+        put("cron?dryRun=true&replaces=service:db", schedule);
+
+        remove("service/db?force=true");
+        put("cron", schedule);
+        put("service?dryRun=true&replaces=cron:nightly", writer.formatted("service", "db", ""));
+        remove("cron/nightly?force=true");
+        put("service", writer.formatted("service", "db", ""));
+
+        remove("service/db?force=true");
+    }
+
+    /** The server starts late, and ends at once when it is stopped. */
+    private void startShop(String id, String version, int published) throws IOException {
+        var server = Files.writeString(cluster.home().resolve("shop.py"), """
+                import http.server, sys
+                class Echo(http.server.BaseHTTPRequestHandler):
+                    def do_GET(self):
+                        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                        self.send_response(200)
+                        self.end_headers()
+                        self.wfile.write(body + sys.argv[2].encode() + b"\\n")
+                    do_POST = do_GET
+                http.server.ThreadingHTTPServer.request_queue_size = 64
+                http.server.ThreadingHTTPServer(("127.0.0.1", int(sys.argv[1])), Echo).serve_forever()
+                """);
+        put("service", """
+                {"moorage": 1, "kind": "service", "id": "%s", "source": "owner:application:shop", "health": "/",
+                 "command": "sleep 1; exec python3 %s $PORT %s", "port": 80, "routes": "shop.localhost", "publish": %d}""".formatted(id, server, version, published));
+        awaitReady(id);
+    }
+
+    private void awaitReady(String service) {
+        cluster.await(
+                "'%s' is ready".formatted(service),
+                () -> cluster.api()
+                        .require("/moorage/v1/workloads/service/" + service)
+                        .path("state")
+                        .asText()
+                        .equals("READY"));
     }
 
     private void run(String yaml) throws IOException {
