@@ -140,9 +140,9 @@ class RoutesOfAllKindsEndToEndTest {
 
         remove("service/db?force=true");
         put("cron", schedule);
-        put("service?dryRun=true&replaces=cron:nightly", writer.formatted("service", "db", ""));
+        put("service?force=true&dryRun=true&replaces=cron:nightly", writer.formatted("service", "db", ""));
         remove("cron/nightly?force=true");
-        put("service", writer.formatted("service", "db", ""));
+        put("service?force=true", writer.formatted("service", "db", ""));
 
         remove("service/db?force=true");
     }
@@ -155,13 +155,14 @@ class RoutesOfAllKindsEndToEndTest {
                     def do_GET(self):
                         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
                         self.send_response(200)
+                        self.send_header("Content-Length", len(body) + 3)
                         self.end_headers()
                         self.wfile.write(body + sys.argv[2].encode() + b"\\n")
                     do_POST = do_GET
                 http.server.ThreadingHTTPServer.request_queue_size = 64
                 http.server.ThreadingHTTPServer(("127.0.0.1", int(sys.argv[1])), Echo).serve_forever()
                 """);
-        put("service", """
+        put("service?force=true", """
                 {"moorage": 1, "kind": "service", "id": "%s", "source": "owner:application:shop", "health": "/",
                  "command": "sleep 1; exec python3 %s $PORT %s", "port": 80, "routes": "shop.localhost", "publish": %d}""".formatted(id, server, version, published));
         awaitReady(id);

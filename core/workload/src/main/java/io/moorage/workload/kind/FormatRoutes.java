@@ -113,7 +113,7 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
             result.set("after", after);
         } else if (Origin.of(after).source().flatMap(Owner::ofSource).isPresent()) {
             // The owner compares this with later reports, to see whether something else has changed the workload.
-            describe(id).ifPresent(stored -> result.put("revision", Revision.of(stored.definition())));
+            describe(id).ifPresent(now -> result.put("revision", Revision.of(now.definition())));
         }
         return Answer.json(
                 before.isEmpty() && !dryRun ? 201 : 200, KindRoutes.withOutcome(kind, turn, call, id, result));
