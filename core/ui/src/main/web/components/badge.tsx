@@ -10,6 +10,7 @@ const STATUSES: [Tone, string[]][] = [
   ['good', ['asleep']],
   ['warn', ['awaiting promotion', 'rolling back', 'rolled back', 'old']],
   ['info', ['in progress', 'staging', 'starting', 'deploying', 'scaling', 'updating', 'loading', 'live', 'removing', 'stopping', 'terminating', 'moving', 'restoring']],
+  ['info', ['reading', 'validating', 'preparing', 'finishing', 'pruning']],
 ];
 
 export const statusTone = (status: string): Tone => STATUSES.find(([, words]) => words.includes(humanize(status)))?.[0] ?? 'neutral';

@@ -88,6 +88,7 @@ function useCommonTabs({ workload, kind: { kind, plugin, formats, noun, purpose 
   const tabs: Tab[] = purpose === 'INFRASTRUCTURE' || page?.listed === false ? [] : [pastTasksTab(scope), logSearchTab(scope), ...usage];
   tabs.push({ id: 'events', title: 'Events', render: events });
   if (versions && !page?.parent && !page?.tabs.some((tab) => tab.id === 'history')) tabs.push({ id: 'history', title: 'History', render: () => <VersionTable kind={kind} noun={noun} path={path} /> });
+  if (workload.generatedDefinition) return tabs;
   const facts = page?.definitionFacts?.map(({ name, value }): Fact => [name, value]);
   if (formats.length > 0) tabs.push({ id: 'definition', title: 'Definition', render: () => <DefinitionView kind={kind} id={page?.parent?.id ?? id} facts={facts} /> });
   else if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <CodeView label="Current definition" value={definition} /> });
@@ -150,7 +151,7 @@ function Problems({ workload: { id }, kind, page: { notices, reasons, advice = [
       <Reasons tone={own && tone === 'neutral' ? 'info' : tone} sentences={sentences}>
         {controls}
       </Reasons>
-      {failure && <LastFailure frameworkId={kind.frameworkId} {...failure.task} cause={explained ? undefined : failure.cause} />}
+      {failure && <LastFailure frameworkId={failure.frameworkId ?? kind.frameworkId} {...failure.task} cause={explained ? undefined : failure.cause} />}
     </>
   );
 }
@@ -167,7 +168,7 @@ function Declared(props: Props & { page: DeclaredPage }) {
   return (
     <>
       {page.listed && <Problems {...props} />}
-      {workload.children && <Reasons tone="neutral" sentences={workload.notes ?? []} />}
+      {workload.children && <Reasons tone="neutral" sentences={workload.notes?.filter((note) => note !== page.failure?.cause) ?? []} />}
       {cards.length > 1 ? <div class="columns">{cards}</div> : cards}
       {page.addresses && <Addresses {...page.addresses} role={workload.role} />}
       <Tabs label="Workload" tabs={[...own, ...(workload.children ? taskTabs(props) : []), ...useCommonTabs(props)]} />

@@ -12,7 +12,9 @@ import io.moorage.workload.operator.StoredWorkload;
 import io.moorage.workload.page.KindPage;
 import io.moorage.workload.page.Page;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Connects the role, the history and the reports of applications to the operator library. */
 final class ApplicationHooks implements OperatorHooks {
@@ -56,16 +58,31 @@ final class ApplicationHooks implements OperatorHooks {
 
     @Override
     public void addToReport(StoredWorkload workload, Workload report) {
-        ApplicationReport.addTo(workload, report);
+        ApplicationReport.addTo(workload, report.generatedDefinition());
     }
 
     @Override
-    public Optional<KindPage> kindPage() {
-        return ApplicationPages.list();
+    public void addDetails(StoredWorkload workload, Workload report) {
+        new ApplicationSummary(workload).addDetails(report);
+    }
+
+    @Override
+    public void addColumns(StoredWorkload workload, Workload report) {
+        new ApplicationSummary(workload).addColumns(report);
+    }
+
+    @Override
+    public List<Result> results(StoredWorkload workload) {
+        return new ApplicationSummary(workload).results();
+    }
+
+    @Override
+    public Optional<KindPage> kindPage(Supplier<List<StoredWorkload>> visible) {
+        return Optional.of(ApplicationPages.list(visible));
     }
 
     @Override
     public Optional<Page> page(StoredWorkload workload) {
-        return ApplicationPages.of(workload);
+        return Optional.of(ApplicationPages.of(workload));
     }
 }

@@ -80,7 +80,9 @@ public final class DescribeVerb extends AskingVerb {
 
     /** Prints the definition of a workload that is in the format {@code moorage: 1}. */
     private void printDefinition(Workload workload) {
-        if (workload instanceof SingleTask || workload instanceof PastWorkload) {
+        if (workload instanceof SingleTask
+                || workload instanceof PastWorkload
+                || (workload instanceof WorkloadReport report && report.json().has("generatedDefinition"))) {
             return;
         }
         var found = master().get(MasterClient.path(SchedulerDescription.WORKLOADS_PATH, workload.kind(), workload.id())

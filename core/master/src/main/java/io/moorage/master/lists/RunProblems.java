@@ -27,11 +27,16 @@ record RunProblems(WorkloadRow row, Instant now) {
     /** A cron job stays failed during its next run. Work that its user stopped has not failed. */
     Optional<Problem> failed(UnaryOperator<WorkloadRow> explain) {
         boolean idle = row.status().equals("failed");
-        boolean failed = idle || (lastResultIs("failed") && !row.status().equals("suspended"));
+        boolean failed = idle
+                || (lastResultIs("failed") && !row.status().equals("suspended"))
+                || (failedAt().isPresent() && failedAt().equals(row.changedAt()));
         if (!failed || row.stopped() || isOlder(row.changedAt(), RETENTION)) {
             return Optional.empty();
         }
-        var problem = failure(idle ? explain.apply(row).message() : "The last run failed, and another is under way.");
+        var problem = failure(
+                idle
+                        ? explain.apply(row).message()
+                        : row.details().path("failure").asText("The last run failed, and another is under way."));
         if (row.traits().privileged()) {
             return Optional.of(problem.alertedAs(ProblemFinder.OUTAGE));
         }
@@ -40,6 +45,11 @@ record RunProblems(WorkloadRow row, Instant now) {
 
     /** Returns a recent failure that a later success has ended. It is alerted, but is not in the list of problems. */
     Optional<Problem> recovered() {
+        if (failedAt().isPresent()) {
+            return failedAt()
+                    .filter(at -> failed(same -> same).isEmpty() && alerted() && now.isBefore(at.plus(ALERTED_FOR)))
+                    .map(at -> failure(row.details().path("failure").asText() + " A later change has followed."));
+        }
         return row.changedAt()
                 .filter(at -> lastResultIs("succeeded") && alerted() && now.isBefore(at.plus(ALERTED_FOR)))
                 .map(at -> failure("A later run has succeeded."));
@@ -71,6 +81,10 @@ record RunProblems(WorkloadRow row, Instant now) {
         } catch (DateTimeParseException invalid) {
             return Optional.empty();
         }
+    }
+
+    private Optional<Instant> failedAt() {
+        return row.details().optional("failedAt").flatMap(RunProblems::time);
     }
 
     private boolean lastResultIs(String result) {

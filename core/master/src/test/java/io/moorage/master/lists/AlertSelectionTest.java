@@ -74,6 +74,10 @@ class AlertSelectionTest {
             batch | failed    | 1   | 'failed':1                                            | failed       | failed
             batch | failed    | 1   | 'trigger':'schedule'                                  | failed       | ""
             batch | failed    | 1   | 'phase':'stopped'                                     | ""           | ""
+            app   | ready     | 0   | 'failedAt':'2027-01-10T00:00:00Z'                     | failed       | failed
+            app   | ready     | 0   | 'failedAt':'2027-01-10T00:00:00Z','notifies':true     | failed       | ""
+            app   | ready     | 0   | 'failedAt':'2027-01-09T23:59:00Z'                     | ""           | failed
+            app   | ready     | 0   | 'failedAt':'2027-01-09T23:00:00Z'                     | ""           | ""
             batch | succeeded | 1   | 'notifies':true,'notifyError':'HTTP status 404'       | notification | notification
             """)
     void shouldSendTheRunsAndWebhooksThatNobodyElseReports(

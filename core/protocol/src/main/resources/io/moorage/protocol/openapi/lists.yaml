@@ -109,6 +109,8 @@ components:
         notifies: {type: boolean, description: Whether it has a webhook of its own.}
         trigger: {type: string, description: '`schedule` for the batch job of a scheduled run.'}
         skipped: {type: string, description: Why runs of a cron job were skipped.}
+        failure: {type: string, description: Why the latest change that failed did so.}
+        failedAt: {type: string, format: date-time}
         skippedAt: {type: string, format: date-time}
         deployment: {type: string}
         phase: {type: string, description: 'A more precise status, such as `awaiting promotion`.'}

@@ -356,6 +356,7 @@ components:
         endpoints:
           type: array
           items: {type: object, required: [name, address], properties: {name: {type: string}, address: {type: string}}}
+        generatedDefinition: {type: boolean}
     WorkloadComponent:
       type: object
       required: [name, ready, desired, scalable]
@@ -483,7 +484,7 @@ components:
         reasons: {type: array, items: {type: string}}
         advice: {$ref: '#/components/schemas/PageContent'}
         waiting: {type: boolean}
-        failure: {type: object, required: [cause], properties: {cause: {type: string}, task: {$ref: '#/components/schemas/WorkloadLog'}}}
+        failure: {type: object, required: [cause], properties: {cause: {type: string}, frameworkId: {type: string}, task: {$ref: '#/components/schemas/WorkloadLog'}}}
         addresses: {type: object, required: [path, dnsName], properties: {path: {type: string}, dnsName: {type: string}}}
         definitionFacts: {type: array, items: {type: object, required: [name, value], properties: {name: {type: string}, value: {type: string}}}}
         cards: {type: array, items: {$ref: '#/components/schemas/PageSection'}}

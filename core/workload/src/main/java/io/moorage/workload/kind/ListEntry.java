@@ -204,6 +204,18 @@ public final class ListEntry {
         return this;
     }
 
+    /**
+     * Reports the latest change that failed, whatever the status. It is a problem until a later {@link #event}, and is alerted like a failed run.
+     *
+     * @since 0.6
+     */
+    public ListEntry failedChange(Instant at, String cause) {
+        json.withObjectProperty("details")
+                .put("failedAt", Instant.ofEpochMilli(at.toEpochMilli()).toString())
+                .put("failure", shorten(cause, MESSAGE_LENGTH_MAX));
+        return this;
+    }
+
     /** Returns what the row means for notifications. */
     public Observation observation() {
         var status = Status.valueOf(json.path("status").asText().toUpperCase(Locale.ROOT));

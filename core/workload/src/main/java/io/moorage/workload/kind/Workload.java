@@ -443,6 +443,13 @@ public final class Workload {
         return this;
     }
 
+    /** Keeps the definition out of {@code moor describe} and the console, because a client generates it. */
+    @Experimental(since = "0.6")
+    public Workload generatedDefinition() {
+        json.put("generatedDefinition", true);
+        return this;
+    }
+
     /** Has {@code moor describe} show the certificates that the master keeps for the workload's routes. */
     @Experimental(since = "0.6")
     public Workload usesCertificates() {

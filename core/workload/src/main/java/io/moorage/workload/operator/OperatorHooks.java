@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
 import io.moorage.workload.kind.Versions;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.page.KindPage;
 import io.moorage.workload.page.Page;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What an {@link Operator} can decide about requests and reports. The methods are pure, and may throw {@link io.moorage.workload.kind.RejectedException}. */
 @Experimental(since = "0.6")
@@ -26,6 +29,15 @@ public interface OperatorHooks {
         /** Returns the name of the version to which a rollback returns by default. */
         Optional<String> rollbackTarget(StoredWorkload workload);
     }
+
+    /**
+     * A change that has ended, such as a release.
+     *
+     * @param event completes a sentence about the workload
+     * @param failure its cause, if it has failed
+     */
+    @Experimental(since = "0.6")
+    record Result(Instant at, String event, Optional<String> failure, Optional<TaskId> failedTask) {}
 
     /** Returns the role of a submitted workload, which the submitter must own. */
     default Role role(String id, Role requested, JsonNode definition) {
@@ -50,8 +62,20 @@ public interface OperatorHooks {
     /** Adds the lines that only {@code moor describe} and {@code rm} need. */
     default void addDetails(StoredWorkload workload, Workload report) {}
 
-    /** Returns the kind's list in the console. */
-    default Optional<KindPage> kindPage() {
+    /** Adds the {@link Workload#column columns} of {@code moor ps}. */
+    default void addColumns(StoredWorkload workload, Workload report) {}
+
+    /** Returns the latest results, the newest first. They are listed as events. A new one goes to {@code notify}, or else a failure to the cluster's alerts. */
+    default List<Result> results(StoredWorkload workload) {
+        return List.of();
+    }
+
+    /**
+     * Returns the kind's list in the console.
+     *
+     * @param visible returns the caller's workloads
+     */
+    default Optional<KindPage> kindPage(Supplier<List<StoredWorkload>> visible) {
         return Optional.empty();
     }
 

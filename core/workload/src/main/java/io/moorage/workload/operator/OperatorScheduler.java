@@ -18,10 +18,13 @@ import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.KindScheduler;
+import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Versions;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.launch.Alarms;
+import io.moorage.workload.notify.Observation;
+import io.moorage.workload.notify.Observation.Condition;
 import io.moorage.workload.page.KindPage;
 import io.moorage.workload.page.Page;
 import java.time.Instant;
@@ -99,11 +102,54 @@ final class OperatorScheduler extends KindScheduler {
     }
 
     private void advance(Turn turn, String id) {
+        var before = resultToNotify(turn, id);
         var at = state.reconciler(id).advance(turn.now(), (action, result) -> reportAction(turn, id, action, result));
         alarms.set(id, Optional.of(at).filter(time -> time.isAfter(turn.now()) && time.isBefore(Instant.MAX)));
+        resultToNotify(turn, id)
+                .filter(result -> !before.map(OperatorHooks.Result::at).equals(Optional.of(result.at())))
+                .ifPresent(result -> workloadNotifier()
+                        .orElseThrow()
+                        .finished(
+                                turn,
+                                id,
+                                new Observation(
+                                        result.failure().isPresent() ? Condition.FAILED : Condition.SUCCEEDED,
+                                        result.failure().orElse("It %s.".formatted(result.event())),
+                                        result.failedTask())));
         if (state.find(id).orElseThrow().removing() && state.children().of(id).isEmpty()) {
             state.remove(id);
         }
+    }
+
+    private Optional<OperatorHooks.Result> resultToNotify(Turn turn, String id) {
+        return workloadNotifier()
+                .flatMap(notifier -> notifier.spec(id))
+                .flatMap(any -> results(turn, id).stream().findFirst());
+    }
+
+    private List<OperatorHooks.Result> results(Turn turn, String id) {
+        return state.kind().hooks().results(state.stored(turn, id));
+    }
+
+    @Override
+    public Optional<ListEntry> listEntry(Turn turn, String id) {
+        return super.listEntry(turn, id).map(entry -> {
+            var results = results(turn, id);
+            results.forEach(result -> entry.event(result.at(), result.failure().isPresent(), result.event()));
+            results.stream()
+                    .filter(result -> result.failure().isPresent())
+                    .findFirst()
+                    .ifPresent(failed ->
+                            entry.failedChange(failed.at(), failed.failure().orElseThrow()));
+            return entry;
+        });
+    }
+
+    @Override
+    public Optional<Workload> listed(Turn turn, String id) {
+        var report = summary(turn, id);
+        report.ifPresent(found -> state.kind().hooks().addColumns(state.stored(turn, id), found));
+        return report;
     }
 
     @Override
@@ -134,7 +180,10 @@ final class OperatorScheduler extends KindScheduler {
 
     @Override
     public Optional<KindPage> kindPage(Turn turn) {
-        return state.kind().hooks().kindPage();
+        return state.kind().hooks().kindPage(() -> state.ids().stream()
+                .map(id -> state.stored(turn, id))
+                .filter(workload -> turn.caller().owns(workload.role()))
+                .toList());
     }
 
     @Override

@@ -46,7 +46,11 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
         return state.names().routes().describe(id, workload);
     }
 
-    private record Progress(Workload.State state, String message) {}
+    record Progress(Workload.State state, String message) {}
+
+    Progress progress() {
+        return progress(state.reconciler(id), state.children().of(id));
+    }
 
     private Progress progress(Reconciler reconciler, List<ChildRecord> records) {
         if (owner.removing()) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.workload.Turn;
+import io.moorage.workload.kind.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,16 @@ public final class StoredWorkload {
     /** Returns the status, which is empty until the operator's first call. */
     public <S extends Record> Optional<S> status(Class<S> type) {
         return state.status(id).map(stored -> state.calls().read(stored.status(), type));
+    }
+
+    /** Returns the state that its report has. */
+    public Workload.State state() {
+        return new OwnerReport(state, id, owner).progress().state();
+    }
+
+    /** Returns the message that goes with the {@link #state}. */
+    public String message() {
+        return new OwnerReport(state, id, owner).progress().message();
     }
 
     /** Returns the {@link Context#records}. */

@@ -2,6 +2,7 @@ package io.moorage.workload.page;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.Internal;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -101,6 +102,13 @@ public final class Page {
     public Page failure(String cause, Optional<TaskOutput> task) {
         var failure = json.putObject("failure").put("cause", cause);
         task.ifPresent(output -> failure.set("task", output.toJson()));
+        return this;
+    }
+
+    /** Does the same for a task of a child, which belongs to another framework. */
+    public Page failure(String cause, TaskOutput task, FrameworkId framework) {
+        failure(cause, Optional.of(task));
+        json.withObject("/failure").put("frameworkId", framework.value());
         return this;
     }
 
