@@ -28,8 +28,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.SequenceInputStream;
-import java.util.ArrayList;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,19 +145,14 @@ public final class BundleRoutes implements Feature {
 
     private static BundleApi.BundleUpload storeFile(BundleCatalog catalog, Grant grant, String name, byte[] content)
             throws IOException {
-        var account = new BundleCatalog.Account(grant.role(), grant::sharesQuotaWith);
-        var header = new BundleEntry(BundleEntry.Type.FILE, name, content.length).encode();
-        var entry = new SequenceInputStream(new ByteArrayInputStream(header), new ByteArrayInputStream(content));
-        var parts = new ArrayList<BundleManifest.Part>();
-        for (byte[] bytes; (bytes = entry.readNBytes(BundleManifest.PART_BYTES_MAX)).length > 0; ) {
-            parts.add(BundleManifest.Part.of(bytes));
-            catalog.putPart(account, parts.getLast(), new ByteArrayInputStream(bytes));
+        var writer = new BundleWriter(catalog, new BundleCatalog.Account(grant.role(), grant::sharesQuotaWith));
+        try {
+            writer.begin(new BundleEntry(BundleEntry.Type.FILE, name, content.length));
+            writer.write(content);
+            return new BundleApi.BundleUpload(writer.finish(), grant.role().value(), List.of());
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
-        var manifest = new BundleManifest(grant.role(), parts);
-        if (!catalog.create(account, manifest).isEmpty()) {
-            throw new IOException("parts of a task's file were deleted during its upload");
-        }
-        return new BundleApi.BundleUpload(manifest.id(), grant.role().value(), List.of());
     }
 
     private void findBuilt(Call<Empty, BundleApi.BuiltImage> call) {
