@@ -115,6 +115,35 @@ class SecretVersionsEndToEndTest {
         assertThat(moor.succeed(("secret list " + options).split(" ", -1))).containsPattern(id + " +" + role + " +1 ");
     }
 
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldGenerateASecretForAStoredServiceAndKeepItAcrossRestarts() throws IOException {
+        try (var own = new LocalCluster("marathon-like").start()) {
+            var out = Files.createFile(own.home().resolve("out"));
+            var file = Files.writeString(own.home().resolve("db.yaml"), """
+                    moorage: 1
+                    kind: service
+                    id: db
+                    instances: 0
+                    env: {PW: {secret: db/password, generate: true}}
+                    containers: {a: {command: 'echo $PW >>%s; exec sleep 600'}}
+                    """.formatted(out));
+            Terminal.at(own).succeed("run", "--detach", file.toString());
+
+            for (int instances : List.of(1, 2)) {
+                own.kill();
+                own.startAgain();
+                Terminal.at(own).succeed("scale", "db", Integer.toString(instances));
+                own.await("the instance has started", () -> Files.readAllLines(out).size() == instances);
+            }
+
+            assertThat(Files.readAllLines(out).stream().distinct())
+                    .singleElement()
+                    .matches(value -> value.matches("[0-9a-f]{64}"));
+        }
+    }
+
     /** Returns the file that the definition calls OUT. */
     private Path start(String id, String fields) throws IOException {
         var out = Files.createFile(cluster.home().resolve(SHARED.id(id) + ".out"));
