@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +25,10 @@ public record Git(Map<String, String> environment, Consumer<String> warnings) {
     private static final String IGNORED = "!! ";
     private static final String STATUS = "--no-optional-locks -c core.fsmonitor=false status --porcelain -z"
             + " --no-renames --ignored=matching --untracked-files=all --ignore-submodules=all .";
+
+    private static final String BRANCH_STATUS =
+            "--no-optional-locks -c core.fsmonitor=false status --porcelain=v2 --branch --no-ahead-behind";
+    private static final Pattern HEAD = Pattern.compile("(?m)^# branch\\.oid ([0-9a-f]{7})");
 
     /** Inside a hook, these name the hook's repository. */
     private static final Set<String> REPOSITORY_VARIABLES =
@@ -74,13 +79,25 @@ public record Git(Map<String, String> environment, Consumer<String> warnings) {
         return real.toString();
     }
 
+    /** Returns the short commit of a directory's repository, followed by {@code +changes} if the files differ from it. */
+    public Optional<String> commit(Path directory) throws IOException {
+        var top = top(directory);
+        var status = top.isEmpty() ? Optional.<String>empty() : run(top.get(), top.get(), BRANCH_STATUS);
+        return status.flatMap(text -> HEAD.matcher(text)
+                .results()
+                .findFirst()
+                .map(head -> head.group(1) + (text.lines().allMatch(line -> line.startsWith("#")) ? "" : "+changes")));
+    }
+
+    private static Optional<Path> top(Path directory) throws IOException {
+        return Stream.iterate(directory.toRealPath(), Objects::nonNull, Path::getParent)
+                .filter(one -> Files.exists(one.resolve(DIRECTORY)))
+                .findFirst();
+    }
+
     /** Returns the commit and nearest tag of a directory's repository, as setuptools-scm reads them from {@code .git_archival.txt}. */
     public Optional<String> archival(Path directory) throws IOException {
-        var real = directory.toRealPath();
-        var top = Stream.iterate(real, Objects::nonNull, Path::getParent)
-                .filter(one -> Files.exists(one.resolve(DIRECTORY)))
-                .findFirst()
-                .orElse(real);
+        var top = top(directory).orElse(directory.toRealPath());
         var tag = run(top, top, "describe --tags --long --match *[0-9]*").map("describe-name: "::concat);
         return run(top, top, "log -1 --no-show-signature --format=node:%x20%H%nnode-date:%x20%cI")
                 .map(commit -> commit + tag.orElse(""));

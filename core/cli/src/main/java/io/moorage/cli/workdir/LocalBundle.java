@@ -24,7 +24,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +49,7 @@ public final class LocalBundle {
     private static final Duration OUTAGE_MAX = Duration.ofMinutes(1);
 
     private final AtomicBoolean inOutage = new AtomicBoolean();
+    private final Map<String, String> uploaded = new HashMap<>();
     private final Verb verb;
     private final MasterClient master;
     private final String failure;
@@ -147,6 +150,10 @@ public final class LocalBundle {
 
     /** Sends the parts that the role lacks, and returns the bundle's ID. */
     public String upload(String role) {
+        return uploaded.computeIfAbsent(role, this::create);
+    }
+
+    private String create(String role) {
         var request = ApiRequest.of(BundleApi.CREATE_BUNDLE)
                 .query("role", role)
                 .takingMinutes()

@@ -10,8 +10,10 @@ import io.moorage.cli.workload.kind.WorkloadReport;
 import io.moorage.workload.format.bundled.BundledFields;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -28,6 +30,7 @@ final class AfterField {
 
     private final MasterClient master;
     private final Prerequisites prerequisites;
+    private final Map<List<String>, List<String>> outsideKinds = new HashMap<>();
 
     AfterField(MasterClient master, List<Definition> definitions) {
         this.master = master;
@@ -61,11 +64,7 @@ final class AfterField {
                     .distinct()
                     .toList();
             if (kinds.size() > 1) {
-                throw FailedException.refused(
-                        "Cannot run '%s' from '%s'.".formatted(definition.id(), definition.file()),
-                        "'%s' in 'after' is ambiguous: the kinds %s have this ID."
-                                .formatted(reference, String.join(" and ", kinds)),
-                        "Write it as '%s:%s'.".formatted(kinds.getFirst(), reference));
+                throw ambiguous(definition, reference, kinds);
             }
             // Services and jobs are ordered by their own frameworks.
             boolean own = kinds.equals(List.of(definition.kindName()))
@@ -86,6 +85,43 @@ final class AfterField {
             definition.json().set("after", kept);
         }
         return waits;
+    }
+
+    /** Writes the kind before each reference to a workload outside the command, as an application needs it. */
+    void qualify(Definition definition) {
+        var qualified = definition.links().after().stream()
+                .map(reference -> reference.contains(":")
+                                || !prerequisites.find(definition, reference).isEmpty()
+                        ? reference
+                        : prefix(definition, reference) + reference)
+                .toList();
+        if (!qualified.equals(definition.links().after())) {
+            qualified.forEach(definition.json().putArray("after")::add);
+        }
+    }
+
+    private String prefix(Definition definition, String reference) {
+        var meanings = definition.has(Definition.Trait.PATH_ID)
+                ? Prerequisites.servicePaths(definition, reference)
+                : List.<String>of();
+        var kinds = outsideKinds.computeIfAbsent(
+                List.of(definition.kindName(), reference, meanings.toString()),
+                any -> existing(definition, reference).stream()
+                        .map(WorkloadReport::definedAs)
+                        .distinct()
+                        .toList());
+        if (kinds.size() > 1) {
+            throw ambiguous(definition, reference, kinds);
+        }
+        return kinds.isEmpty() ? "" : kinds.getFirst() + ":";
+    }
+
+    private static FailedException ambiguous(Definition definition, String reference, List<String> kinds) {
+        return FailedException.refused(
+                "Cannot run '%s' from '%s'.".formatted(definition.id(), definition.file()),
+                "'%s' in 'after' is ambiguous: the kinds %s have this ID."
+                        .formatted(reference, String.join(" and ", kinds)),
+                "Write it as '%s:%s'.".formatted(kinds.getFirst(), reference));
     }
 
     private List<WorkloadReport> existing(Definition definition, String reference) {

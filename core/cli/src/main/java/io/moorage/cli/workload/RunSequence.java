@@ -14,7 +14,6 @@ import io.moorage.cli.workload.kind.NativeRun;
 import io.moorage.cli.workload.kind.ReportFollower;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
-import io.moorage.cli.workload.kind.WorkloadReport;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -27,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Submits the definitions of one {@code moor run} in their order, and waits for them. */
+/** Submits definitions that do not become an application one by one, in their order, and waits for them. */
 final class RunSequence {
     /** One definition, with the workloads that it waits for. */
     private record Step(Definition definition, Submission submission, AfterField.Waits waits) {}
@@ -67,6 +66,7 @@ final class RunSequence {
         var byKind = definitions.stream()
                 .collect(Collectors.groupingBy(
                         Definition::kindName, Collectors.toMap(Definition::id, Function.identity())));
+        var sharing = new VolumeSharing(verb, flags.variables());
         var requests = definitions.stream()
                 .map(definition -> new RunRequest(
                         verb,
@@ -77,7 +77,7 @@ final class RunSequence {
                         flags.replace(),
                         flags.takeOver(),
                         flags.watch(),
-                        VolumeSharing.query(verb, definition, definitions, flags.variables())))
+                        sharing.query(definition, definitions)))
                 .toList();
         var submissions = outage.bridge(() -> JointDeployment.combine(
                 master,
@@ -111,14 +111,10 @@ final class RunSequence {
         steps.forEach(step -> repeat(step.submission()::validate));
         for (var step : steps) {
             for (var sibling : step.waits().siblings()) {
-                if (step.definition().needsOnlyStartOf(sibling)) {
-                    awaitStart(sibling);
-                } else {
-                    await(sibling);
-                }
+                await(sibling);
             }
             for (var other : step.waits().existing()) {
-                ReportFollower.awaitReady(verb, other.client(), other.id(), timeout, () -> false);
+                ReportFollower.awaitReady(verb, other.client(), other.id(), timeout);
             }
             repeating(step.definition()).accept(step.submission()::submit);
             submitted.put(step.definition(), step.submission());
@@ -129,20 +125,6 @@ final class RunSequence {
         return steps.stream()
                 .map(step -> Objects.requireNonNull(results.get(step.definition())))
                 .toList();
-    }
-
-    private void awaitStart(Definition service) throws InterruptedException {
-        var defining = KindClient.named(verb.master(), service.kindName());
-        var kind =
-                defining.findDefined(service.id()).map(WorkloadReport::client).orElse(defining);
-        ReportFollower.awaitReady(
-                verb,
-                kind,
-                service.id(),
-                timeout,
-                () -> kind.find(service.id())
-                        .filter(report -> report.running().isEmpty())
-                        .isEmpty());
     }
 
     private void await(Definition definition) throws InterruptedException {

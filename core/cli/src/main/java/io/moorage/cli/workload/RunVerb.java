@@ -1,6 +1,7 @@
 package io.moorage.cli.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -16,17 +17,20 @@ import io.moorage.cli.workload.definition.VariableOptions;
 import io.moorage.cli.workload.directory.DefinitionDirectory;
 import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.PartResults;
+import io.moorage.cli.workload.kind.Release;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.local.PreparationJobs;
 import io.moorage.cli.workload.prepare.Preparations;
+import io.moorage.workload.format.FieldTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,8 +43,9 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "A definition with 'moorage: 1' is complete: an omitted field has its default, and an unchanged file changes nothing.",
-            "In a directory and its subdirectories, every YAML or JSON file with 'moorage: 1' counts, except hidden ones. All are validated first, and then applied in the order of 'after', which may name another kind.",
-            "A directory owns its workloads. It is identified by its git remote and path, or else by its host and path, and by the values of the variables in IDs.",
+            "In a directory and its subdirectories, every YAML or JSON file with 'moorage: 1' counts, except hidden ones.",
+            "A directory, a Compose file or a file with several such definitions becomes a release of an application. The master validates all parts, applies them in the order of 'after', and rolls them back together if one fails.",
+            "A directory is identified by its git remote and path, or else by its host and path, and by the values of the variables in IDs.",
             "",
             "In the older syntax, a definition with 'kind' goes to the plugin that serves that kind.",
             "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks', 'array', 'matrix' "
@@ -69,14 +74,26 @@ public final class RunVerb extends AskingVerb {
 
     @Option(
             names = "--prune",
-            description = "remove the directory's workloads that it no longer defines; keep their volumes")
+            description = "remove the application's parts that the files no longer define; keep their volumes")
     private boolean prune;
 
     @Option(
             names = "--source",
             paramLabel = "NAME",
-            description = "identify the directory by this name, such as in a checkout without a git remote")
+            description = "name the application, instead of deriving its name from the path")
     private Optional<String> source = Optional.empty();
+
+    @Option(names = "--env", paramLabel = "NAME", description = "run a separate copy of the application with this name")
+    private Optional<String> environment = Optional.empty();
+
+    @Option(names = "--expire", paramLabel = "TIME", description = "with --env: remove the copy after this time, such as 3d")
+    private Optional<String> expire = Optional.empty();
+
+    @Option(
+            names = "--volumes-from",
+            paramLabel = "APPLICATION",
+            description = "with --env: start new volumes from the newest snapshots of this application's volumes")
+    private Optional<String> volumesFrom = Optional.empty();
 
     @Option(names = "--replace", description = "reset service fields that the file omits to their defaults")
     private boolean replace;
@@ -94,6 +111,7 @@ public final class RunVerb extends AskingVerb {
     private Optional<String> watch = Optional.empty();
 
     private Optional<Map<String, String>> values = Optional.empty();
+    private Runnable beforeSubmission = () -> {};
 
     public RunVerb(Surroundings surroundings) {
         super(surroundings);
@@ -103,17 +121,70 @@ public final class RunVerb extends AskingVerb {
     protected ExitCode run() throws InterruptedException {
         values = variables.values();
         dryRun |= check;
+        checkFlags();
         if (!file.equals("-") && !file.isEmpty() && Files.isDirectory(Path.of(file))) {
-            return runDirectory(DefinitionDirectory.read(file, values.orElse(Map.of()), this::warn));
+            return runDirectory(DefinitionDirectory.read(file, variables(), this::warn));
         }
-        if (prune || source.isPresent()) {
-            throw FailedException.usage(
-                    "Cannot use '%s' with '%s'.".formatted(prune ? "--prune" : "--source", file),
-                    "Only a directory owns workloads.",
-                    "Name the directory, or leave out the flag.");
-        }
-        var compose = new ComposeRun(this, file, values.orElse(Map.of()), takeOver);
+        var compose = new ComposeRun(
+                this,
+                file,
+                variables(),
+                new ComposeRun.Flags(takeOver, prune, name -> applicationId(ApplicationName.of(source.orElse(name)))));
         var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, values, this::warn, compose));
+        if (compose.result().isPresent()) {
+            return runCompose(compose, definitions);
+        }
+        boolean joins = definitions.stream().allMatch(definition -> definition.has(Definition.Trait.JOINS_APPLICATIONS));
+        if (!joins && (source.isPresent() || environment.isPresent())) {
+            throw FailedException.usage(
+                    "Cannot use '%s' with '%s'.".formatted(source.isPresent() ? "--source" : "--env", file),
+                    "The parts of an application need the format 'moorage: 1'.",
+                    "Translate the file with 'moor convert'.");
+        }
+        if (prune && source.isEmpty()) {
+            throw FailedException.usage(
+                    "Cannot use '--prune' with '%s'.".formatted(file),
+                    "A file owns workloads only with --source.",
+                    "Name the directory, add --source NAME, or leave out the flag.");
+        }
+        if (source.isPresent()) {
+            var name = ApplicationName.source(source.get(), definitions, variables());
+            return release(application(ownedBy(name), definitions), definitions, true, removed -> {});
+        }
+        if (environment.isPresent()
+                || (joins
+                        && definitions.size() > 1
+                        && definitions.stream()
+                                .noneMatch(definition -> definition.json().has("source")))) {
+            var id = ApplicationName.ofFile(this, file, definitions, variables());
+            var application = application(request(applicationId(id)).put("shared", true), definitions);
+            if (environment.isPresent() || !outage().bridge(application::hasOwnedPart)) {
+                return release(application, definitions, false, removed -> {});
+            }
+        }
+        return runOneByOne(definitions);
+    }
+
+    private void checkFlags() {
+        var what = "Cannot run '%s'.".formatted(file);
+        if (source.filter(String::isBlank).isPresent()) {
+            throw FailedException.usage(what, "The value of --source is empty.", "Specify a name.");
+        }
+        if (environment.filter(ApplicationName.LABEL.asMatchPredicate().negate()).isPresent()) {
+            throw FailedException.usage(
+                    what,
+                    "The value of --env must have only lower-case letters, digits and inner hyphens.",
+                    "Specify a name such as 'staging'. To set a variable, use --var NAME=VALUE.");
+        }
+        if (environment.isEmpty() && (expire.isPresent() || volumesFrom.isPresent())) {
+            throw FailedException.usage(
+                    what,
+                    "%s applies only to an environment.".formatted(expire.isPresent() ? "--expire" : "--volumes-from"),
+                    "Add --env NAME.");
+        }
+    }
+
+    private ExitCode runOneByOne(List<Definition> definitions) throws InterruptedException {
         if (options.force()
                 && definitions.stream().allMatch(definition -> definition.has(Definition.Trait.CREATED_ONCE))) {
             throw FailedException.usage(
@@ -121,13 +192,12 @@ public final class RunVerb extends AskingVerb {
                     "The file defines a batch job, and batch jobs have no deployments.",
                     "Retry without --force.");
         }
-        var sequence = sequence(definitions);
-        if (!dryRun) {
-            outage().bridge(() -> {
-                compose.storeSecrets();
-                return true;
-            });
-        }
+        expandPassedVariables(definitions);
+        new Preparations(this, master(), new PreparationJobs(this, master()), dryRun, replace).resolve(definitions);
+        var flags = flags();
+        master().get("/health"); // Without any master, the command fails at once.
+        warnOfHosts(definitions);
+        var sequence = RunSequence.of(this, definitions, flags, outage());
         var results = dryRun
                 ? sequence.submissions().stream().map(Submission::preview).toList()
                 : sequence.apply();
@@ -135,46 +205,108 @@ public final class RunVerb extends AskingVerb {
                 results.size() == 1
                         ? results.getFirst()
                         : Json.object().arrayNode().addAll(results));
-        return dryRun ? endPreview(definitions, sequence, results) : ExitCode.OK;
+        return dryRun
+                ? endPreview(definitions, results, sequence.submissions().stream().anyMatch(Submission::neverFits))
+                : ExitCode.OK;
     }
 
-    /** Prunes last, so that a failure leaves the old workloads in place. */
     private ExitCode runDirectory(DefinitionDirectory directory) throws InterruptedException {
-        if (source.filter(String::isBlank).isPresent()) {
-            throw FailedException.usage(
-                    "Cannot run '%s'.".formatted(file), "The value of --source is empty.", "Specify a name.");
-        }
-        var owned = OwnedWorkloads.of(this, file, source, directory);
-        directory.definitions().forEach(definition -> definition.json().put("source", owned.source()));
-        var sequence = sequence(directory.definitions());
-        var obsolete = prune || dryRun
-                ? outage().bridge(() -> owned.obsolete(sequence.submissions()))
-                : List.<OwnedWorkloads.Owned>of();
-        if (prune || check) {
-            directory
-                    .skipped()
-                    .requireUndefined(
-                            obsolete.stream().map(OwnedWorkloads.Owned::id).toList());
-        }
-        var results = new ArrayList<>(
-                dryRun
-                        ? sequence.submissions().stream()
-                                .map(Submission::preview)
-                                .toList()
-                        : sequence.apply());
-        if (prune || check) {
-            results.addAll(dryRun ? obsolete.stream().map(owned::preview).toList() : owned.prune(obsolete));
-        }
-        if (!prune && !obsolete.isEmpty()) {
-            warn("The directory no longer defines %s. To remove, pass --prune."
-                    .formatted(
-                            obsolete.stream().map(OwnedWorkloads.Owned::label).collect(Collectors.joining(", "))));
-        }
-        answer(Json.object().arrayNode().addAll(results));
-        return dryRun ? endPreview(directory.definitions(), sequence, results) : ExitCode.OK;
+        var definitions = directory.definitions();
+        var name = ApplicationName.source(
+                source.orElseGet(() -> ApplicationName.origin(this, Path.of(file))), definitions, variables());
+        return release(application(ownedBy(name), definitions), definitions, true, directory.skipped()::requireUndefined);
     }
 
-    private ExitCode endPreview(List<Definition> definitions, RunSequence sequence, List<JsonNode> results) {
+    private ExitCode runCompose(ComposeRun compose, List<Definition> definitions) throws InterruptedException {
+        var project = compose.result().orElseThrow();
+        var request = request(project.application())
+                .put("origin", project.source())
+                .put("resolved", project.usesVariables());
+        request.remove("variables"); // They are filled in, and those that the file does not use may be secret.
+        if (environment.isEmpty()) {
+            request.put("formerSource", project.source());
+        }
+        var application = application(request, definitions);
+        beforeSubmission = compose::storeSecrets;
+        return release(application, definitions, false, removed -> {});
+    }
+
+    /**
+     * Previews or applies a release.
+     *
+     * @param complete whether the definitions are all that the application should have, so that other parts count as a difference
+     * @param beforePruning receives the IDs of the parts that would be pruned, and may fail
+     */
+    private ExitCode release(
+            ApplicationRun application,
+            List<Definition> definitions,
+            boolean complete,
+            Consumer<List<String>> beforePruning)
+            throws InterruptedException {
+        expandPassedVariables(definitions);
+        warnOfHosts(definitions);
+        application.prepare(dryRun);
+        boolean prunes = prune || (check && complete);
+        var plan = dryRun || prune ? Optional.of(application.plan()) : Optional.<PartResults>empty();
+        plan.filter(any -> prunes)
+                .ifPresent(known -> beforePruning.accept(
+                        known.removed().stream().map(PartResults::idOf).toList()));
+        Consumer<PartResults> warnOfObsolete = known -> {
+            if (complete && !prune && !known.removed().isEmpty()) {
+                warn("The %s no longer defines %s. To remove, pass --prune."
+                        .formatted(Files.isDirectory(Path.of(file)) ? "directory" : "file", String.join(", ", known.removed())));
+            }
+        };
+        if (!dryRun) {
+            outage().bridge(() -> {
+                beforeSubmission.run();
+                return true;
+            });
+            answer(Json.object().arrayNode().addAll(application.apply(warnOfObsolete)));
+            return ExitCode.OK;
+        }
+        var results = plan.orElseThrow().preview(prunes);
+        plan.ifPresent(warnOfObsolete);
+        answer(Json.object().arrayNode().addAll(results));
+        return endPreview(definitions, results, results.stream().anyMatch(result -> result.has("whyNot")));
+    }
+
+    private ApplicationRun application(ObjectNode request, List<Definition> definitions) {
+        master().get("/health"); // Without any master, the command fails at once.
+        return new ApplicationRun(this, request, definitions, flags(), outage());
+    }
+
+    private ObjectNode ownedBy(String name) {
+        var request = request(applicationId(ApplicationName.of(name)));
+        return environment.isPresent() ? request : request.put("formerSource", name);
+    }
+
+    private String applicationId(String name) {
+        return name + environment.map("/"::concat).orElse("");
+    }
+
+    /** Returns an application without its parts. */
+    private ObjectNode request(String id) {
+        var request = Json.object()
+                .put(FieldTable.MARKER, 1)
+                .put("kind", Release.KIND)
+                .put("id", id)
+                .put("prune", prune)
+                .put("force", options.force())
+                .put("takeOver", takeOver);
+        new TreeMap<>(variables()).forEach(request.putObject("variables")::put);
+        ApplicationName.commit(this, file).ifPresent(commit -> request.put("commit", commit));
+        watchTime().ifPresent(time -> request.put("watch", time.toMillis() + "ms"));
+        expire.ifPresent(time -> request.put("expire", time));
+        volumesFrom.ifPresent(other -> request.put("volumesFrom", Release.applicationId(other)));
+        return request;
+    }
+
+    private Map<String, String> variables() {
+        return values.orElse(Map.of());
+    }
+
+    private ExitCode endPreview(List<Definition> definitions, List<JsonNode> results, boolean neverFits) {
         boolean differs = results.stream()
                 .anyMatch(result -> !result.path("exists").asBoolean()
                         || result.path("changed").asBoolean()
@@ -185,39 +317,35 @@ public final class RunVerb extends AskingVerb {
         } else if (definitions.stream().anyMatch(definition -> !definition.has(Definition.Trait.CREATED_ONCE))) {
             say("To apply: moor run " + file + variables.asArguments() + (replace ? " --replace" : "")
                     + (options.force() ? " --force" : "") + (prune ? " --prune" : "") + (takeOver ? " --take-over" : "")
-                    + source.map(" --source '%s'"::formatted).orElse("") + sameMaster());
+                    + source.map(" --source '%s'"::formatted).orElse("")
+                    + environment.map(" --env "::concat).orElse("")
+                    + expire.map(" --expire "::concat).orElse("")
+                    + volumesFrom.map(" --volumes-from "::concat).orElse("") + sameMaster());
         }
-        return (check && differs) || sequence.submissions().stream().anyMatch(Submission::neverFits)
-                ? ExitCode.REFUSED
-                : ExitCode.OK;
+        return (check && differs) || neverFits ? ExitCode.REFUSED : ExitCode.OK;
     }
 
     private Outage outage() {
         return new Outage(master(), Outage.SUBMIT_MAX, line -> warn(line.strip()));
     }
 
-    private RunSequence sequence(List<Definition> definitions) throws InterruptedException {
+    private void expandPassedVariables(List<Definition> definitions) {
         definitions.stream()
                 .filter(definition -> definition.has(Definition.Trait.PASSES_VARIABLES))
                 .forEach(definition ->
                         PassedVariables.expand(definition.json(), surroundings().environment(), this::warn));
-        new Preparations(this, master(), new PreparationJobs(this, master()), dryRun, replace).resolve(definitions);
-        return submissions(definitions);
     }
 
-    private RunSequence submissions(List<Definition> definitions) {
-        var watchTime = watchTime();
-        master().get("/health"); // Without any master, the command fails at once.
+    private void warnOfHosts(List<Definition> definitions) {
         outage().bridge(() -> {
             definitions.forEach(definition ->
                     new HostWarnings(master()).of(definition.json()).forEach(this::warn));
             return true;
         });
-        return RunSequence.of(
-                this,
-                definitions,
-                new RunSequence.Flags(options, replace, takeOver, watchTime, values.orElse(Map.of())),
-                outage());
+    }
+
+    private RunSequence.Flags flags() {
+        return new RunSequence.Flags(options, replace, takeOver, watchTime(), variables());
     }
 
     private Optional<Duration> watchTime() {

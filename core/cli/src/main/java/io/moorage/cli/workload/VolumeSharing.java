@@ -8,18 +8,27 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Tells the master where the definitions of one command come from. The master decides from that which of them may share a volume. */
 final class VolumeSharing {
-    private VolumeSharing() {}
+    private final AskingVerb verb;
+    private final Map<String, String> variables;
+    private final Map<Path, String> directories = new HashMap<>();
+
+    VolumeSharing(AskingVerb verb, Map<String, String> variables) {
+        this.verb = verb;
+        this.variables = new TreeMap<>(variables);
+    }
 
     /** Returns the parameters to append to the query of a definition's request. There are none without a named volume. */
-    static String query(AskingVerb verb, Definition definition, List<Definition> all, Map<String, String> variables) {
+    String query(Definition definition, List<Definition> all) {
         var own = volumes(definition);
         if (own.isEmpty()) {
             return "";
@@ -28,12 +37,20 @@ final class VolumeSharing {
                 .filter(other -> !other.equals(definition) && !Collections.disjoint(own, volumes(other)))
                 .map(other -> "&with=" + MasterClient.query(VolumeUses.workload(other.json())))
                 .collect(Collectors.joining());
+        return with + directory(definition).map("&directory="::concat).orElse("");
+    }
+
+    /** Returns the name that the directory of a definition with a named volume has with these variables. */
+    Optional<String> directory(Definition definition) {
         var file = Path.of(definition.file());
-        if (!Files.isRegularFile(file)) {
-            return with;
+        if (volumes(definition).isEmpty() || !Files.isRegularFile(file)) {
+            return Optional.empty();
         }
-        var origin = OwnedWorkloads.origin(verb, file.toAbsolutePath().resolveSibling(".")) + new TreeMap<>(variables);
-        return with + "&directory=" + UUID.nameUUIDFromBytes(origin.getBytes(StandardCharsets.UTF_8));
+        return Optional.of(directories.computeIfAbsent(file.toAbsolutePath().resolveSibling("."), directory -> {
+            var origin = ApplicationName.origin(verb, directory) + variables;
+            return UUID.nameUUIDFromBytes(origin.getBytes(StandardCharsets.UTF_8))
+                    .toString();
+        }));
     }
 
     private static List<String> volumes(Definition definition) {

@@ -5,6 +5,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Listing;
+import io.moorage.cli.workload.kind.Release;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.kind.WorkloadReport;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,6 +58,10 @@ public final class WorkloadResolver {
         var unavailable = new ArrayList<FailedException>();
         var served = KindClient.all(master, unavailable::add);
         var matches = new ArrayList<Workload>(reports(served, text, unavailable::add));
+        var group = text.endsWith("/") ? text : text + "/";
+        if (matches.removeIf(match -> hasPart(match, part -> part.startsWith(group)) && namesGroup.getAsBoolean())) {
+            return only(text, matches);
+        }
         if (matches.isEmpty()) {
             matches.addAll(search(served, text, unavailable));
         }
@@ -63,6 +69,16 @@ public final class WorkloadResolver {
             matches.removeIf(SingleTask.class::isInstance);
         }
         return only(text, matches);
+    }
+
+    private static boolean hasPart(Workload workload, Predicate<String> id) {
+        return workload instanceof WorkloadReport report
+                && report.kind().equals(Release.KIND)
+                && report.json()
+                        .path("children")
+                        .valueStream()
+                        .map(part -> part.path("id").asText().replaceFirst("^/", ""))
+                        .anyMatch(id);
     }
 
     /** Returns the report for {@code KIND:ID}, or else those of all workloads that have this full ID. */
@@ -78,6 +94,8 @@ public final class WorkloadResolver {
                 : served.stream()
                         .flatMap(kind -> report(kind, text, unavailable))
                         .filter(one -> !text.startsWith("/") || one.id().equals(text))
+                        // An application that has the name of one of its parts needs its prefix.
+                        .filter(one -> !hasPart(one, part -> part.equals(text) || part.endsWith("/" + text)))
                         .toList();
     }
 

@@ -1,14 +1,19 @@
 package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workdir.Git;
+import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.cli.workload.importers.FileTemplate;
+import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.protocol.api.SecretApi;
+import io.moorage.workload.child.Owner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,27 +23,45 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** The translation of a Compose file for {@code moor run} and {@code moor convert}, against what the cluster has. */
 public final class ComposeRun implements DefinitionFile.Translator {
     private final AskingVerb verb;
     private final String file;
     private final Map<String, String> environment;
-    private final boolean takeOver;
+    private final Flags flags;
     private final Optional<Instant> now;
     private final Set<String> warned = new HashSet<>();
+    private final Map<String, String> origins = new HashMap<>();
     private List<ProjectSecrets.Secret> secrets = List.of();
+    private Optional<Result> result = Optional.empty();
 
-    /** The {@code variables} override the environment. With {@code takeOver}, the file may replace services from another source. */
-    public ComposeRun(AskingVerb verb, String file, Map<String, String> variables, boolean takeOver) {
-        this(verb, file, variables, takeOver, Optional.of(verb.now()));
+    /**
+     * The flags of {@code moor run}.
+     *
+     * @param takeOver whether the file may replace services from another source
+     * @param application returns the ID of the application for a project's name
+     */
+    public record Flags(boolean takeOver, boolean prune, UnaryOperator<String> application) {}
+
+    /**
+     * A translated project.
+     *
+     * @param source names its repository or directory
+     * @param usesVariables whether its definitions depend on the caller's variables
+     */
+    public record Result(String application, String source, boolean usesVariables) {}
+
+    /** The {@code variables} override the environment. */
+    public ComposeRun(AskingVerb verb, String file, Map<String, String> variables, Flags flags) {
+        this(verb, file, variables, flags, Optional.of(verb.now()));
     }
 
-    private ComposeRun(
-            AskingVerb verb, String file, Map<String, String> variables, boolean takeOver, Optional<Instant> now) {
+    private ComposeRun(AskingVerb verb, String file, Map<String, String> variables, Flags flags, Optional<Instant> now) {
         this.verb = verb;
         this.file = file;
-        this.takeOver = takeOver;
+        this.flags = flags;
         this.now = now;
         environment = new HashMap<>(verb.surroundings().environment());
         environment.putAll(variables);
@@ -51,7 +74,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
         if (!Project.isCompose(DefinitionFile.documents(file, text, source), source)) {
             return Optional.empty();
         }
-        var translator = new ComposeRun(verb, file, variables, false, Optional.empty());
+        var translator = new ComposeRun(verb, file, variables, new Flags(false, false, name -> name), Optional.empty());
         return Optional.of(DefinitionFile.parse(file, text, Optional.empty(), verb::warn, translator).stream()
                 .map(definition -> FileTemplate.escape(definition.json()))
                 .toList());
@@ -64,7 +87,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
         }
         var directory = Path.of(file).toAbsolutePath().resolveSibling(".").normalize();
         var local = new LocalFiles(directory, verb.surroundings().home());
-        var inputs = new Project.Inputs(file, local, environment, now, new Master(verb.master()), this::warn);
+        var inputs = new Project.Inputs(file, local, environment, now, new Master(verb.master(), flags), this::warn);
         var translated = new Project(documents.getFirst(), source, inputs);
         if (now.isPresent()) {
             claim(translated);
@@ -83,12 +106,24 @@ public final class ComposeRun implements DefinitionFile.Translator {
         return Optional.of(translated.json());
     }
 
+    /** Returns the project, or empty if the file was not a Compose file. */
+    public Optional<Result> result() {
+        return result;
+    }
+
+    private Optional<String> role(ProjectSecrets.Secret secret) {
+        return result.flatMap(project -> Environment.ofId(project.application()))
+                .map(copy -> copy.role(new Role(secret.role().orElseGet(() -> LocalBundle.defaultRole(verb.master()))))
+                        .value())
+                .or(secret::role);
+    }
+
     /** Stores the secrets of the translated file, if any. A service restarts only if a value has changed. */
     public void storeSecrets() {
         for (var secret : secrets) {
             var request = ApiRequest.of(SecretApi.SET_SECRET, secret.name());
             verb.master()
-                    .send(secret.role()
+                    .send(role(secret)
                             .map(role -> request.query("role", role))
                             .orElse(request)
                             .with(new SecretApi.SecretValue(Optional.empty(), Optional.of(secret.base64()))))
@@ -106,10 +141,11 @@ public final class ComposeRun implements DefinitionFile.Translator {
 
     private void claim(Project translated) {
         var source = StoredProject.source(origin());
+        var application = flags.application().apply(translated.name());
+        result = Optional.of(new Result(application, source, translated.usesVariables()));
         for (var service : translated.services()) {
             if (!service.job()) {
-                translated.stored().checkReplacement(service, source, takeOver);
-                service.json().put("source", source);
+                translated.stored().checkReplacement(service, source, flags.takeOver(), this::originOf);
             }
             var image = service.json().path("image");
             if (image.has("pull") && image.path("name").equals(service.stored().at("/image/name"))) {
@@ -118,7 +154,22 @@ public final class ComposeRun implements DefinitionFile.Translator {
                                 .formatted(service.id()));
             }
         }
-        translated.stored().warnOfOthers(translated.services(), this::warn);
+        if (!flags.prune()) {
+            translated.stored().warnOfOthers(translated.services(), this::warn);
+        }
+    }
+
+    /** Returns the origin of the application that a service's {@code source} names, or else that source. */
+    private String originOf(String source) {
+        return origins.computeIfAbsent(
+                source,
+                any -> Owner.ofSource(source)
+                        .map(owner -> KindClient.at(verb.master(), owner.kind())
+                                .view(owner.id(), "definition")
+                                .json()
+                                .at("/complete/origin")
+                                .asText())
+                        .orElse(source));
     }
 
     private String origin() {
@@ -136,10 +187,15 @@ public final class ComposeRun implements DefinitionFile.Translator {
         }
     }
 
-    private record Master(MasterClient client) implements Project.Cluster {
+    private record Master(MasterClient client, Flags flags) implements Project.Cluster {
         @Override
         public StoredProject project(String group) {
-            return StoredProject.read(client, group);
+            return StoredProject.read(
+                    client,
+                    group,
+                    Environment.ofId(flags.application().apply(group.substring(1)))
+                            .map(copy -> copy.copyId(""))
+                            .orElse(""));
         }
 
         @Override

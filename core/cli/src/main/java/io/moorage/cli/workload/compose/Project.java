@@ -29,6 +29,7 @@ final class Project {
     static final String EXTENSION = "x-moorage";
 
     private static final String NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
+    private static final String RUN_LABEL = "MOORAGE_COMPOSE_RUN";
     private static final int SERVICES_MAX = 500;
 
     /** Every other file that 'moor run' accepts has one of these keys, and no Compose file does. */
@@ -63,7 +64,7 @@ final class Project {
     /**
      * What a translation depends on besides the file.
      *
-     * @param now makes the IDs of batch jobs unique, because Compose runs such a service every time. It is absent for a conversion.
+     * @param now changes the definitions of batch jobs, because Compose runs such a service every time. It is absent for a conversion.
      */
     record Inputs(
             String file,
@@ -84,6 +85,7 @@ final class Project {
     private final ProjectSecrets secrets;
     private final List<Service> definitions;
     private Optional<Agents> agents = Optional.empty();
+    private boolean usesVariables;
 
     /** Throws {@link InvalidTextException} for what cannot be translated. */
     Project(JsonNode document, SourceMap source, Inputs inputs) {
@@ -146,6 +148,16 @@ final class Project {
         return stored;
     }
 
+    /** Returns the name in the form that IDs have. */
+    String name() {
+        return Service.label(name);
+    }
+
+    /** Returns whether the definitions depend on variables. */
+    boolean usesVariables() {
+        return usesVariables;
+    }
+
     /** Returns the ID of the group that has the services. */
     private String group() {
         return "/" + Service.label(name);
@@ -190,7 +202,10 @@ final class Project {
 
     private Setting.Origin origin(SourceMap source) {
         var interpolation = new Interpolation(
-                variable -> Optional.ofNullable(inputs.environment().getOrDefault(variable, variables.get(variable))),
+                variable -> {
+                    usesVariables |= !variable.startsWith("COMPOSE_");
+                    return Optional.ofNullable(inputs.environment().getOrDefault(variable, variables.get(variable)));
+                },
                 variable -> inputs.warnings()
                         .accept(
                                 "The variable '%s' is not set, and counts as empty. Set it in the environment or in .env, or write '$$' for a dollar sign."
@@ -246,17 +261,12 @@ final class Project {
     }
 
     private Service newService(String key, Setting setting, boolean job) {
-        var id = job
-                ? Service.label(name) + "-" + Service.label(key)
-                        + inputs.now().map(now -> "-" + now.getEpochSecond()).orElse("")
-                : group() + "/" + Service.label(key);
+        var id = (job ? name() + "-" : group() + "/") + Service.label(key);
         var json = Json.object()
                 .put(FieldTable.MARKER, 1)
                 .put("kind", job ? "job" : "service")
                 .put("id", id);
-        if (job && inputs.now().isPresent()) {
-            json.put("forgetAfter", "1d");
-        }
+        inputs.now().filter(any -> job).ifPresent(now -> json.putObject("labels").put(RUN_LABEL, now.toString()));
         var old = job ? MissingNode.getInstance() : stored.definition(id);
         var service = new Service(key, setting, job, old, json, json.arrayNode());
         service.trace("id", setting);

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -32,16 +33,20 @@ record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> defi
     /** Keeps 'moor run DIR --prune' in the same directory from removing the project. */
     private static final String SOURCE_PREFIX = "compose:";
 
-    static StoredProject read(MasterClient master, String group) {
+    /** Reads a project, or the copies of its services that have {@code suffix} after their IDs. */
+    static StoredProject read(MasterClient master, String group, String suffix) {
         var apps = new TreeMap<String, JsonNode>();
-        apps(master, "?embed=apps.tasks&id=" + MasterClient.query(group + "/")).stream()
-                .filter(app -> app.path("id").asText().startsWith(group + "/"))
-                .forEach(app -> apps.put(app.path("id").asText(), app));
+        for (var app : apps(master, "?embed=apps.tasks&id=" + MasterClient.query(group + "/"))) {
+            var id = app.path("id").asText();
+            if (id.startsWith(group + "/") && id.endsWith(suffix)) {
+                apps.put(id.substring(0, id.length() - suffix.length()), app);
+            }
+        }
         var kind = KindClient.named(master, "service");
         var known = new HashMap<String, JsonNode>();
         Function<String, JsonNode> definitions = id -> known.computeIfAbsent(
                 id,
-                any -> Optional.of(kind.view(id, "definition"))
+                any -> Optional.of(kind.view(id + suffix, "definition"))
                         .filter(answer -> !answer.notFound())
                         .map(answer -> answer.orFail(
                                         "Cannot read '%s'.".formatted(id), "Fix the error above and retry.")
@@ -90,9 +95,14 @@ record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> defi
         return app.at("/resourceLimits").size() == 2 && app.path("container").has("docker");
     }
 
-    /** Rejects a definition that would replace another project's service, or leave data behind. {@code takeOver} allows only the former. */
-    void checkReplacement(Service service, String source, boolean takeOver) {
+    /**
+     * Rejects a definition that would replace another project's service, or leave data behind. {@code takeOver} allows only the former.
+     *
+     * @param origins returns the source of the files for the {@code source} of a stored service, which may name an application
+     */
+    void checkReplacement(Service service, String source, boolean takeOver, UnaryOperator<String> origins) {
         var stored = service.stored();
+        var storedSource = origins.apply(stored.path("source").asText());
         var app = app(service.id());
         var what = "Cannot replace '%s'.".formatted(service.id());
         var old = stored.isMissingNode()
@@ -100,7 +110,7 @@ record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> defi
                         .optional(SOURCE_LABEL)
                         .map(label -> source(label.asText()))
                         .orElse(app.isMissingNode() || isFromCompose(app) ? source : "")
-                : stored.path("source").asText();
+                : storedSource;
         var unsaved = stored.isMissingNode() && isFromCompose(app) ? onlyInContainer(service, app) : List.<String>of();
         if (!old.equals(source) && !takeOver) {
             throw FailedException.refused(
@@ -125,7 +135,7 @@ record StoredProject(Map<String, JsonNode> apps, Function<String, JsonNode> defi
                     "What it has written to '%s' is only in its container, and the file's volumes would lack that."
                             .formatted(String.join("', '", unsaved)),
                     "%s Then run 'moor rm %s' and retry.".formatted(saveStep(service, unsaved), service.id()));
-        } else if (!stored.path("source").asText().startsWith(SOURCE_PREFIX)) {
+        } else if (!storedSource.startsWith(SOURCE_PREFIX)) {
             stored.path("volumes").forEachEntry((path, volume) -> {
                 var name = firstVolume(volume);
                 if (!name.isEmpty() && !name.equals(firstVolume(volumes(service).path(path)))) {

@@ -57,6 +57,8 @@ public record Definition(
         MAY_OWN_PATHS,
         LOCKS_PYTHON,
         PINS_MODELS,
+        /** It can be a part of an application. */
+        JOINS_APPLICATIONS,
         /** It is stored, and run later by name. */
         STORED_ONLY,
         /** It may run again whenever it is submitted, so a submission must not be repeated. */
@@ -81,12 +83,6 @@ public record Definition(
 
     public List<JsonNode> groups() {
         return links.groups();
-    }
-
-    /** Returns whether this definition can be submitted as soon as an instance of the other one runs. */
-    public boolean needsOnlyStartOf(Definition other) {
-        return List.of(json.path("labels").path(STARTED_LABEL).asText().split(",", -1))
-                .contains(other.id());
     }
 
     public boolean namesKind() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.workload.format.Variables;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,11 @@ public interface Notation {
     /** Returns why the master has found a definition invalid, with the lines of the file. */
     default String rejection(Answer answer, Definition definition) {
         return Rejections.located(answer, definition);
+    }
+
+    /** Returns a copy for the master to fill: values that are still as they were read get their {@code ${var.NAME}} back. */
+    default ObjectNode withVariables(Definition definition) {
+        return (ObjectNode) Variables.escape(definition.json());
     }
 
     /** Returns the given fields in the spelling of the stored definition. */

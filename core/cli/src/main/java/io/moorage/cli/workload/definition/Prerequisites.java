@@ -1,6 +1,8 @@
 package io.moorage.cli.workload.definition;
 
 import io.moorage.workload.spec.ServicePaths;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -9,10 +11,17 @@ import java.util.stream.Stream;
 /** Finds the definitions that others of the same command depend on. They can be of any kind. */
 public final class Prerequisites {
     private final Map<String, List<Definition>> byId;
-    private final List<Definition> services;
+
+    /** The services that each path of a service or group covers. */
+    private final Map<String, List<Definition>> services = new HashMap<>();
 
     public Prerequisites(List<Definition> definitions) {
-        services = definitions.stream().filter(Definition::hasPathId).toList();
+        definitions.stream().filter(Definition::hasPathId).forEach(service -> {
+            var path = ServicePaths.candidates("/", service.id()).getFirst();
+            for (; path.length() > 1; path = path.substring(0, path.lastIndexOf('/'))) {
+                services.computeIfAbsent(path, any -> new ArrayList<>()).add(service);
+            }
+        });
         byId = definitions.stream().collect(Collectors.groupingBy(definition -> relative(definition.id())));
     }
 
@@ -35,8 +44,8 @@ public final class Prerequisites {
                 .toList();
         if (dependent.hasPathId()) {
             var found = servicePaths(dependent, id).stream()
-                    .map(path -> services.stream()
-                            .filter(other -> !other.isSameWorkload(dependent) && ServicePaths.covers(path, other.id()))
+                    .map(path -> services.getOrDefault(path, List.of()).stream()
+                            .filter(other -> !other.isSameWorkload(dependent))
                             .toList())
                     .filter(members -> !members.isEmpty())
                     .findFirst()

@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.definition;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -32,11 +33,14 @@ public final class SubmissionOrder {
             }
         }
         var prerequisites = new Prerequisites(definitions);
+        var needed = new IdentityHashMap<Definition, List<Key>>();
+        definitions.forEach(definition -> needed.put(
+                definition, prerequisites.of(definition).stream().map(Key::new).toList()));
         var sorted = new ArrayList<Definition>();
         while (!remaining.isEmpty()) {
             var ready = remaining.values().stream()
                     .filter(next ->
-                            prerequisites.of(next).stream().map(Key::new).noneMatch(remaining::containsKey))
+                            needed.getOrDefault(next, List.of()).stream().noneMatch(remaining::containsKey))
                     .toList();
             if (ready.isEmpty()) {
                 var first = remaining.values().iterator().next();

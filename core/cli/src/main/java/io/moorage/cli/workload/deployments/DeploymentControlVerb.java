@@ -1,7 +1,12 @@
 package io.moorage.cli.workload.deployments;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.workload.kind.Release;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** A command that holds back or continues a workload's next steps. */
 public abstract class DeploymentControlVerb extends ChangingVerb {
@@ -10,10 +15,23 @@ public abstract class DeploymentControlVerb extends ChangingVerb {
         super(surroundings, command);
     }
 
-    @Command(name = "promote", description = "Accept an app's canaries and replace its other instances.")
+    @Command(
+            name = "promote",
+            description =
+                    "Accept an app's canaries and replace its other instances, or deploy an application's release to another.")
     public static final class Promote extends DeploymentControlVerb {
+        @Option(names = "--to", paramLabel = "APPLICATION", description = "the application that gets the release")
+        private Optional<String> to = Optional.empty();
+
         public Promote(Surroundings surroundings) {
             super(surroundings, "promote");
+        }
+
+        @Override
+        JsonNode arguments() {
+            var arguments = Json.object();
+            to.ifPresent(target -> arguments.put("to", Release.applicationId(target)));
+            return arguments;
         }
     }
 

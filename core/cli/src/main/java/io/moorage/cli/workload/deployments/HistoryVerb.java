@@ -13,12 +13,14 @@ import io.moorage.cli.workload.kind.WorkloadReport;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "history", description = "List a workload's versions, who made each and what it changed.")
 public final class HistoryVerb extends AskingVerb {
     private static final int FIELDS_MAX = 5;
+    private static final int COMMIT_COLUMN = 4;
 
     @Parameters(index = "0", paramLabel = "ID", description = "ID or KIND:ID of a workload")
     private String id = "";
@@ -39,16 +41,19 @@ public final class HistoryVerb extends AskingVerb {
             return ExitCode.OK;
         }
         var versions = Json.elements(history.path("versions"));
-        var table = new Table("#", "VERSION", "CREATED", "AUTHOR", "OUTCOME", "CHANGED");
+        boolean commits = versions.stream().anyMatch(version -> !commit(version).isEmpty());
+        var table = new Table(cells(commits, "#", "VERSION", "CREATED", "AUTHOR", "COMMIT", "OUTCOME", "CHANGED"));
         for (int i = 0; i < versions.size(); i++) {
             var version = versions.get(i);
-            table.row(
+            table.row(cells(
+                    commits,
                     Integer.toString(i),
                     version.path("version").asText(),
                     version.has("at") ? ago(version.path("at")) : "",
                     version.path("author").asText(),
+                    commit(version),
                     version.path("outcome").asText(),
-                    i + 1 < versions.size() ? changes(versions.get(i + 1), version) : "");
+                    i + 1 < versions.size() ? changes(versions.get(i + 1), version) : ""));
         }
         say(table);
         versions.stream()
@@ -57,6 +62,17 @@ public final class HistoryVerb extends AskingVerb {
                 .ifPresent(version ->
                         say("Latest failure: " + version.get("failure").asText()));
         return ExitCode.OK;
+    }
+
+    private static String commit(JsonNode version) {
+        return version.path("commit").asText("");
+    }
+
+    private static String[] cells(boolean withCommit, String... all) {
+        return IntStream.range(0, all.length)
+                .filter(column -> withCommit || column != COMMIT_COLUMN)
+                .mapToObj(column -> all[column])
+                .toArray(String[]::new);
     }
 
     /** Returns the changed fields, with the changed files in place of an uploaded directory. */

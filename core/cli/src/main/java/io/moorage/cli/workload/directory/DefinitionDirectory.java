@@ -19,9 +19,8 @@ import java.util.regex.Pattern;
  * and variables can be there too. Hidden names and {@code node_modules} are skipped, and links are followed.
  *
  * @param definitions in the order of their dependencies
- * @param environment the values of the variables in IDs, which tell apart the environments of one directory
  */
-public record DefinitionDirectory(List<Definition> definitions, Map<String, String> environment, SkippedFiles skipped) {
+public record DefinitionDirectory(List<Definition> definitions, SkippedFiles skipped) {
     /** Also matches a first line such as {@code moorage 1} or {@code moorage=1}, so that the typo is reported as an error. */
     private static final Pattern MARKER =
             Pattern.compile("(?m)(?:^[ \\t-]*|[{,]\\s*)[\"']?moorage[\"']?\\s*:|^moorage[^\\w\\n]{0,3}1[ \\t]*$");
@@ -66,6 +65,6 @@ public record DefinitionDirectory(List<Definition> definitions, Map<String, Stri
                         "Cannot read '%s'.".formatted(definition.file()),
                         "Line %d: %s.".formatted(definition.line(), cause),
                         "Fix the file and retry."));
-        return new DefinitionDirectory(sorted, variables.usedInIds(), skipped);
+        return new DefinitionDirectory(sorted, skipped);
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.importers;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.Definition;
@@ -14,6 +15,7 @@ import io.moorage.codec.text.UserJson;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Variables;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,6 +44,9 @@ public final class DefinitionFile {
     private final SourceMap source = new SourceMap();
     private final FieldCatalog catalog = new FieldCatalog(source, this::warn);
     private final List<Definition> definitions = new ArrayList<>();
+
+    /** Has a copy of each definition that refers to variables, from before they were filled in. */
+    private final IdentityHashMap<JsonNode, JsonNode> written = new IdentityHashMap<>();
 
     private final List<JsonNode> enclosingGroups = new ArrayList<>();
 
@@ -125,7 +130,18 @@ public final class DefinitionFile {
 
     private void substitute(List<JsonNode> documents, Variables variables, String text) {
         variables.cautions(documents).forEach(caution -> warnings.accept(file + ": " + caution));
+        if (text.contains("var.")) {
+            documents.forEach(this::keepWritten);
+        }
         documents.forEach(document -> DefinitionVariables.substitute(variables, document, source, text));
+    }
+
+    private void keepWritten(JsonNode node) {
+        if (node.isArray()) {
+            node.forEach(this::keepWritten);
+        } else if (FieldTable.selects(node)) {
+            written.put(node, node.deepCopy());
+        }
     }
 
     private List<Definition> read(String text, Optional<Map<String, String>> values, Translator translator) {
@@ -169,7 +185,8 @@ public final class DefinitionFile {
                         line, "a group cannot contain the format 'moorage: 1'; write the full path in 'id'");
             }
             MixedSyntax.rejectOlderKind(object, source);
-            definitions.add(NativeSyntax.read(object, file, source));
+            definitions.add(NativeSyntax.read(
+                    object, written.getOrDefault(object, MissingNode.getInstance()), file, source));
         } else if (node.path("kind").isTextual()) {
             // The output of 'moor describe -o json' wraps the definition.
             add(

@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
@@ -56,6 +57,20 @@ public record Actions(KindClient kind, String id) {
         }
         var message = run.path("message").asText();
         verb.say(id.startsWith("/") && message.contains(id) ? message : kind.reference(id) + ": " + message);
+        var output = run.path("output");
+        if (output.has("id") && output.has("submission") && !options.detach()) {
+            var release = new ReleaseFollower(
+                            verb,
+                            kind,
+                            output.get("id").asText(),
+                            output.get("submission").asLong(),
+                            options,
+                            any -> {})
+                    .await();
+            release.requireSuccess();
+            verb.say(release.result());
+            ((ObjectNode) run).set("release", release.json());
+        }
         return run;
     }
 

@@ -7,6 +7,8 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.text.TaskResources;
@@ -81,6 +83,18 @@ public record Cluster(List<Agent> agents, boolean renting) {
                                 kinds.getOrDefault(agent.path("id").asText(), Resources.NONE)))
                         .toList(),
                 known.ok() && known.json().path("renting").asBoolean());
+    }
+
+    /** Is empty during a failover, which must not fail an accepted workload. */
+    static Optional<Cluster> readIfAvailable(MasterClient master) {
+        try {
+            return Optional.of(read(master));
+        } catch (FailedException e) {
+            if (e.exitCode() != ExitCode.UNREACHABLE) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     /** Why no agent could ever run one instance, whatever else ran; empty if one could, or if a node pool may rent one. */

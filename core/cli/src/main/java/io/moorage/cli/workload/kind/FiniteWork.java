@@ -34,7 +34,7 @@ public final class FiniteWork implements NativeRun.Outcome {
             verb.say("Check progress with 'moor describe %s'.".formatted(kind.reference(id)));
             return Optional.empty();
         }
-        return Optional.of(ReportFollower.awaitReady(verb, kind, id, timeout, () -> false));
+        return Optional.of(ReportFollower.awaitReady(verb, kind, id, timeout));
     }
 
     /** Runs the action {@code retry}, and returns the number of tasks that run again. */

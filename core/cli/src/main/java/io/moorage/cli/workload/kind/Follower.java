@@ -107,6 +107,10 @@ public abstract class Follower<T> {
 
     protected final Causes causes() {
         explainedAt = System.nanoTime();
+        return explain();
+    }
+
+    protected Causes explain() {
         return Causes.of(master, kind, id);
     }
 }

@@ -123,7 +123,7 @@ public final class KindRun implements Submission {
             return kind.get(id).json();
         }
         var workload =
-                ReportFollower.awaitReady(verb, kind, id, request.options().timeout(), () -> false);
+                ReportFollower.awaitReady(verb, kind, id, request.options().timeout());
         if (!workload.json().has("result")) {
             workload.usage().forEach(verb::say);
         }

@@ -2,9 +2,9 @@ package io.moorage.cli.workload.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.volumes.VolumeCommands;
@@ -42,16 +42,11 @@ public final class NativeRun implements Submission {
 
     /** A definition that the master has accepted. {@code complete} has all its defaults if the kind is bundled. */
     public record Submitted(KindClient kind, String id, boolean created, boolean changed, ObjectNode complete) {
-        /** Returns why a task is too large for every agent. It is empty during a failover, which must not fail an accepted workload. */
+        /** Returns why a task is too large for every agent. */
         public Optional<String> neverFits() {
-            try {
-                return changed ? Cluster.read(kind.master()).neverFitsNative(complete) : Optional.empty();
-            } catch (FailedException e) {
-                if (e.exitCode() != ExitCode.UNREACHABLE) {
-                    throw e;
-                }
-                return Optional.empty();
-            }
+            return changed
+                    ? Cluster.readIfAvailable(kind.master()).flatMap(cluster -> cluster.neverFitsNative(complete))
+                    : Optional.empty();
         }
     }
 
@@ -118,30 +113,43 @@ public final class NativeRun implements Submission {
         boolean edited = response.path("changed").asBoolean();
         var repeated = exists && !edited ? outcome.previewUnchanged(id()) : Optional.<String>empty();
         boolean differs = edited || dropped.isPresent() || repeated.isPresent();
+        var never = new Submitted(kind, id(), !exists, differs, response.withObjectProperty("after")).neverFits();
+        neverFits = never.isPresent();
+        return printPlan(verb, definition, id(), response, exists, differs, repeated, never);
+    }
+
+    /** Prints the response to a dry run, and returns it for JSON output. {@code repeated} says what would run although unchanged. */
+    static JsonNode printPlan(
+            Verb verb,
+            Definition definition,
+            String id,
+            JsonNode plan,
+            boolean exists,
+            boolean differs,
+            Optional<String> repeated,
+            Optional<String> never) {
         var json = Json.object()
-                .put("kind", kind.name())
-                .put("id", id())
+                .put("kind", definition.kindName())
+                .put("id", id)
                 .put("exists", exists)
                 .put("changed", differs)
                 .put("validated", true);
         FieldDiff.print(
                 verb,
-                (exists ? (differs ? "~ " : "= ") : "+ ") + reference(),
+                (exists ? (differs ? "~ " : "= ") : "+ ") + definition.kindName() + ":" + id,
                 exists
-                        ? FieldDiff.ofComplete(response.path("before"), response.path("after"))
+                        ? FieldDiff.ofComplete(plan.path("before"), plan.path("after"))
                         : FieldDiff.between(
                                 Json.object(),
                                 definition.json().deepCopy().without(List.of(FieldTable.MARKER, "kind"))),
                 json);
         repeated.ifPresent(sentence -> verb.say("  " + sentence));
-        if (response.path("converted").asBoolean()) {
+        if (plan.path("converted").asBoolean()) {
             verb.say("  Would change from the older syntax to the format 'moorage: 1'.");
         }
-        var never = new Submitted(kind, id(), !exists, differs, response.withObjectProperty("after")).neverFits();
         never.ifPresent(why -> verb.say("Cannot be placed on any agent: " + why));
         never.ifPresent(why -> json.put("whyNot", why));
-        neverFits = never.isPresent();
-        return json.put("fits", !neverFits);
+        return json.put("fits", never.isEmpty());
     }
 
     @Override
@@ -170,11 +178,17 @@ public final class NativeRun implements Submission {
         if (unchanged) {
             outcome.unchanged(id());
         }
-        if (created
-                && definition.json().findValues("volumes").stream()
-                        .flatMap(JsonNode::valueStream)
-                        .anyMatch(volume -> volume.isTextual() || (volume.has("size") && !volume.has("name")))) {
-            new VolumeCommands(verb, kind.master()).warnOfOtherKept(id(), definition.json());
+        if (created) {
+            warnOfOtherKept(verb, kind.master(), id(), definition);
+        }
+    }
+
+    /** Warns if a new workload starts with empty volumes although an earlier one has left data. */
+    static void warnOfOtherKept(Verb verb, MasterClient master, String id, Definition definition) {
+        if (definition.json().findValues("volumes").stream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(volume -> volume.isTextual() || (volume.has("size") && !volume.has("name")))) {
+            new VolumeCommands(verb, master).warnOfOtherKept(id, definition.json());
         }
     }
 
@@ -256,16 +270,12 @@ public final class NativeRun implements Submission {
                 .orElseGet(Json::object);
     }
 
-    public KindClient kind() {
-        return kind;
-    }
-
     private String reference() {
         return kind.reference(id());
     }
 
     /** Returns the ID as the master spells it, once the definition has been validated or submitted. */
-    public String id() {
+    private String id() {
         return response.path("id").asText(definition.id());
     }
 

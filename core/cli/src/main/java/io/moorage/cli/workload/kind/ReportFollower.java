@@ -8,7 +8,6 @@ import io.moorage.cli.text.Words;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Follows a workload of any kind by its report. The state is empty once the workload no longer exists. */
@@ -21,7 +20,6 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
     private long printedAt = startedAt;
     private boolean finite;
     private boolean advised;
-    private boolean done;
     private String progress = "";
     private Causes causes = Causes.NONE;
 
@@ -31,12 +29,10 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
         this.isFinal = isFinal;
     }
 
-    /** Waits until the workload is ready, has succeeded or is on hold. Reports a failure with the task's stderr. */
-    public static WorkloadReport awaitReady(
-            Verb verb, KindClient kind, String id, Duration timeout, BooleanSupplier onHold)
+    /** Waits until the workload is ready or has succeeded. Reports a failure with the task's stderr. */
+    public static WorkloadReport awaitReady(Verb verb, KindClient kind, String id, Duration timeout)
             throws InterruptedException {
-        Predicate<String> isFinal = state -> state.matches("ready|succeeded|failed") || onHold.getAsBoolean();
-        var follower = new ReportFollower(verb, kind, id, timeout, isFinal);
+        var follower = new ReportFollower(verb, kind, id, timeout, state -> state.matches("ready|succeeded|failed"));
         var workload = follower.await().orElseGet(() -> kind.get(id));
         if (workload.state().equals("failed") && workload.json().has("result")) {
             throw workload.failure();
@@ -60,15 +56,12 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
 
     @Override
     protected Optional<WorkloadReport> read() {
-        var found = kind.find(id);
-        // The test may ask the master, and only this method is repeated after a failover.
-        done = found.isEmpty() || isFinal.test(found.get().state());
-        return found;
+        return kind.find(id);
     }
 
     @Override
     protected Step update(Optional<WorkloadReport> found, Duration idle) {
-        if (done) {
+        if (found.isEmpty() || isFinal.test(found.get().state())) {
             return Step.DONE;
         }
         var workload = found.orElseThrow();

@@ -108,14 +108,17 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
     private void printAddresses(Verb verb, WorkloadReport after) {
         new Outage(kind.master(), timeout, verb::say)
                 .bridge(() -> kind.findWithDetails(id))
-                .ifPresent(
-                        detailed -> Json.texts(detailed.json().path("afterRun")).forEach(verb::say));
+                .ifPresent(detailed -> printAddresses(verb, after, detailed));
+    }
+
+    static void printAddresses(Verb verb, WorkloadReport after, WorkloadReport detailed) {
+        Json.texts(detailed.json().path("afterRun")).forEach(verb::say);
         if (rollout(after).json().path("result").asText().isEmpty()) {
             after.usage().forEach(verb::say);
         }
     }
 
-    private static String result(WorkloadReport report) {
+    static String result(WorkloadReport report) {
         var result = rollout(report).json().path("result").asText();
         return result.isEmpty() ? report.label() + ": " + report.progress() : result;
     }

@@ -375,7 +375,7 @@ public final class WorkloadReport implements Workload {
         verb.say("Scaled %s of %s to %d.".formatted(result.path("component").asText(), label(), count));
         var after = options.detach()
                 ? client.get(id())
-                : ReportFollower.awaitReady(verb, client, id(), options.timeout(), () -> false);
+                : ReportFollower.awaitReady(verb, client, id(), options.timeout());
         verb.answer(after.json);
     }
 

@@ -37,7 +37,7 @@ public final class Builds implements Preparation {
         var path = directory.toAbsolutePath().normalize();
         var task = Json.object().put("id", String.valueOf(path.getFileName())).put(FIELD, path.toString());
         var definition = NativeSyntax.typed(task, path.toString(), new SourceMap());
-        new Builds().prepare(task, new Destination(verb, master, jobs, definition, role, false));
+        new Builds().prepare(task, new Destination(verb, master, jobs, definition, definition.id(), role, false));
         return task.get(IMAGE).asText();
     }
 
@@ -53,19 +53,8 @@ public final class Builds implements Preparation {
 
     @Override
     public void prepare(ObjectNode task, Destination to) throws InterruptedException {
-        var build = BuildRequest.read(
-                task,
-                errors -> FailedException.refused(
-                        "Invalid 'build' in '%s', line %d."
-                                .formatted(
-                                        to.definition().file(),
-                                        to.definition().source().line(task, FIELD)),
-                        String.join("\n", errors),
-                        "Fix the file and retry."));
-        var directory = to.path(task, FIELD, build.context());
-        var context = contexts.computeIfAbsent(
-                List.of(directory, dockerfile(directory, build, to)),
-                paths -> BuildContext.of(to.verb(), to.master(), directory, paths.getLast()));
+        var build = read(task, to);
+        var context = context(task, build, to);
         var fields = build.fields(context.bundle().id(to.role()), context.dockerfile());
         var key = BuildRequest.key(fields);
         var known = find(key, to);
@@ -84,6 +73,34 @@ public final class Builds implements Preparation {
             remember(key, image, to);
             BuildRequest.setImage(task, image);
         }
+    }
+
+    @Override
+    public void preparePart(ObjectNode task, Destination to) {
+        var context = context(task, read(task, to), to);
+        var bundle = context.bundle();
+        (task.get(FIELD) instanceof ObjectNode given ? given : task.putObject(FIELD))
+                .put("context", to.dryRun() ? bundle.id(to.role()) : bundle.upload(to.role()))
+                .put("dockerfile", context.dockerfile());
+    }
+
+    private BuildContext context(ObjectNode task, BuildRequest build, Destination to) {
+        var directory = to.path(task, FIELD, build.context());
+        return contexts.computeIfAbsent(
+                List.of(directory, dockerfile(directory, build, to)),
+                paths -> BuildContext.of(to.verb(), to.master(), directory, paths.getLast()));
+    }
+
+    private static BuildRequest read(ObjectNode task, Destination to) {
+        return BuildRequest.read(
+                task,
+                errors -> FailedException.refused(
+                        "Invalid 'build' in '%s', line %d."
+                                .formatted(
+                                        to.definition().file(),
+                                        to.definition().source().line(task, FIELD)),
+                        String.join("\n", errors),
+                        "Fix the file and retry."));
     }
 
     /** Each command has its own job, because it deletes the job when it ends. */

@@ -12,9 +12,13 @@ import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** The workload for which an input is prepared, and the role that will own the result. */
+/**
+ * The workload for which an input is prepared, and the role that will own the result.
+ *
+ * @param id differs from the definition's for a copy in an environment
+ */
 public record Destination(
-        Verb verb, MasterClient master, JobRunner jobs, Definition definition, String role, boolean dryRun) {
+        Verb verb, MasterClient master, JobRunner jobs, Definition definition, String id, String role, boolean dryRun) {
 
     /** Returns the local path that a field of the task gives, relative to the definition's file. */
     public Path path(ObjectNode task, String field, String given) {
@@ -47,14 +51,14 @@ public record Destination(
 
     /** Returns the definition of the workload as it is stored, or an empty object for a new one. */
     JsonNode stored() {
-        if (definition.id().isEmpty()) {
+        if (id.isEmpty()) {
             return Json.object();
         }
-        var answer = KindClient.named(master, definition.kindName()).view(definition.id(), "definition");
+        var answer = KindClient.named(master, definition.kindName()).view(id, "definition");
         if (answer.notFound() || answer.invalid() || answer.conflict()) {
             return Json.object();
         }
-        return answer.orFail("Cannot read '%s'.".formatted(definition.id()), "Retry.")
+        return answer.orFail("Cannot read '%s'.".formatted(id), "Retry.")
                 .json()
                 .path("definition");
     }

@@ -26,6 +26,11 @@ public interface Preparation {
     /** Replaces the input with its reference. For a dry run, it uploads and starts nothing. */
     void prepare(ObjectNode task, Destination destination) throws InterruptedException;
 
+    /** Does the same for a part of an application, whose release runs any job that the input needs. */
+    default void preparePart(ObjectNode task, Destination destination) throws InterruptedException {
+        prepare(task, destination);
+    }
+
     /** Returns whether it can take minutes, so that a definition should be validated first. */
     default boolean isSlow() {
         return true;

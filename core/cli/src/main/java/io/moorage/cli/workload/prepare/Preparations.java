@@ -53,21 +53,29 @@ public final class Preparations {
         for (var definition : definitions) {
             if (hasLocalInputs(definition)) {
                 var role = role(definition, definitions.size() == 1);
-                destinations.add(new Destination(verb, master, jobs, definition, role, dryRun));
+                destinations.add(new Destination(verb, master, jobs, definition, definition.id(), role, dryRun));
             }
         }
         for (var destination : destinations) {
-            for (var preparation : all) {
-                if (destination.definition().has(preparation.trait())) {
-                    for (var task : tasks(destination.definition().json(), preparation)) {
-                        preparation.prepare(task, destination);
-                    }
+            for (var preparation : needed(destination.definition())) {
+                for (var task : tasks(destination.definition().json(), preparation)) {
+                    preparation.prepare(task, destination);
                 }
             }
         }
     }
 
-    private boolean hasLocalInputs(Definition definition) {
+    /** Changes a part of an application in place. Starts no job. */
+    public void resolvePart(Definition part, String id, String role) throws InterruptedException {
+        var destination = new Destination(verb, master, jobs, part, id, role, dryRun);
+        for (var preparation : needed(part)) {
+            for (var task : tasks(part.json(), preparation)) {
+                preparation.preparePart(task, destination);
+            }
+        }
+    }
+
+    public boolean hasLocalInputs(Definition definition) {
         if (needed(definition).isEmpty()) {
             return false;
         }

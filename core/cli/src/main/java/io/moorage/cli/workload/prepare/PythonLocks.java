@@ -33,6 +33,10 @@ final class PythonLocks implements Preparation {
 
     private final Map<PythonInputs, String> resolved = new HashMap<>();
 
+
+    /** The fields that name an uploaded source, by directory, file and role. */
+    private final Map<List<String>, ObjectNode> sources = new HashMap<>();
+
     @Override
     public Definition.Trait trait() {
         return Definition.Trait.LOCKS_PYTHON;
@@ -55,8 +59,7 @@ final class PythonLocks implements Preparation {
         var python = expand(task);
         try {
             var source = PythonSource.read(to.path(task, PythonSpec.NAME, "."), file);
-            python.put(
-                    SOURCE, source.files().isEmpty() ? bundle(selection(source, to), to) : bundle(source.files(), to));
+            python.put(SOURCE, bundle(source, to));
             var inputs = PythonInputs.of(python);
             var stored = stored(to);
             stored.forEach(earlier ->
@@ -70,11 +73,35 @@ final class PythonLocks implements Preparation {
             }
             python.put(LOCK, resolved.getOrDefault(inputs, PLACEHOLDER));
         } catch (IOException e) {
-            throw FailedException.refused(
-                    "Cannot read the Python requirements '%s'.".formatted(given),
-                    String.valueOf(e.getMessage()),
-                    "Name a requirements file, pyproject.toml, uv.lock, or script with inline metadata.");
+            throw unreadable(given, e);
         }
+    }
+
+    @Override
+    public void preparePart(ObjectNode task, Destination to) {
+        var given = PythonInputs.of(task.get(PythonSpec.NAME)).requirements();
+        var file = to.path(task, PythonSpec.NAME, given);
+        var base = to.path(task, PythonSpec.NAME, ".");
+        expand(task).setAll(sources.computeIfAbsent(List.of(base.toString(), file.toString(), to.role()), any -> {
+            try {
+                var source = PythonSource.read(base, file);
+                ProjectVersions.ignoredLock(source.root().resolve(source.entry()))
+                        .ifPresent(to.verb()::warn);
+                return Json.object()
+                        .put(SOURCE, bundle(source, to))
+                        .put("entry", source.entry())
+                        .put("directory", source.directory());
+            } catch (IOException e) {
+                throw unreadable(given, e);
+            }
+        }));
+    }
+
+    private static FailedException unreadable(String given, IOException e) {
+        return FailedException.refused(
+                "Cannot read the Python requirements '%s'.".formatted(given),
+                String.valueOf(e.getMessage()),
+                "Name a requirements file, pyproject.toml, uv.lock, or script with inline metadata.");
     }
 
     private static String resolve(ObjectNode task, PythonSource source, Optional<String> earlierLock, Destination to)
@@ -160,6 +187,10 @@ final class PythonLocks implements Preparation {
             task.set(PythonSpec.NAME, Json.object().set(REQUIREMENTS, task.get(PythonSpec.NAME)));
         }
         return task.withObjectProperty(PythonSpec.NAME);
+    }
+
+    private static String bundle(PythonSource source, Destination to) throws IOException {
+        return source.files().isEmpty() ? bundle(selection(source, to), to) : bundle(source.files(), to);
     }
 
     private static String bundle(Selection selection, Destination to) {

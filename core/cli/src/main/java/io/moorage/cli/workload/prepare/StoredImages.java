@@ -9,10 +9,15 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.protocol.api.BundleApi;
 import io.moorage.workload.spec.SharedFields;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Rejects a stored image that the workload's role lacks, which would otherwise fail every launch. */
 public final class StoredImages implements Preparation {
+    private final Set<List<String>> checked = new HashSet<>();
+
     /** Returns quietly while the master cannot list its bundles. The agent's download is checked in any case. */
     public static void require(MasterClient master, StoredImage image, String role) {
         var request = ApiRequest.of(BundleApi.LIST_BUNDLES);
@@ -49,7 +54,10 @@ public final class StoredImages implements Preparation {
 
     @Override
     public void prepare(ObjectNode task, Destination to) {
-        require(to.master(), imageOf(task).orElseThrow(), to.role());
+        var image = imageOf(task).orElseThrow();
+        if (checked.add(List.of(image.name(), to.role()))) {
+            require(to.master(), image, to.role());
+        }
     }
 
     @Override
