@@ -113,7 +113,7 @@ record Records(Map<String, JsonNode> all) {
             if (kept.isEmpty()
                     || (hasWorked(number) && worked <= 2)
                     || (kept.size() < RELEASES_MAX && bytes <= BYTES_MAX)) {
-                kept.add(kept.size() < 3 ? release : release.withNames(List.of(), List.of(), List.of()));
+                kept.add(kept.size() < 3 ? release : release.withNames(List.of(), List.of(), List.of(), List.of()));
             } else {
                 Stream.of("files/", "parts/", "facts/").forEach(prefix -> all.remove(prefix + number));
             }

@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param origin the release that a rollback or promotion copies
  * @param onHold whether a part waits for the user, as with a canary
+ * @param applied the parts that it has submitted so far
  * @param ran the jobs that it has run with success
  * @param obsolete the workloads that it no longer defines, and has kept
  * @param mark what the release waits for, and has waited for since {@code markedAt}
@@ -29,6 +30,7 @@ public record Release(
         boolean onHold,
         Optional<String> failedPart,
         Optional<FailedTask> failedTask,
+        List<String> applied,
         List<String> ran,
         List<String> pruned,
         List<String> obsolete,
@@ -96,6 +98,7 @@ public record Release(
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 "",
                 request.at());
     }
@@ -121,6 +124,7 @@ public record Release(
                 false,
                 failedPart,
                 failedTask,
+                applied,
                 ran,
                 pruned,
                 obsolete,
@@ -144,6 +148,7 @@ public record Release(
                 hold,
                 failedPart,
                 failedTask,
+                applied,
                 ran,
                 pruned,
                 obsolete,
@@ -166,6 +171,7 @@ public record Release(
                 onHold,
                 failure.part(),
                 failure.task(),
+                applied,
                 ran,
                 pruned,
                 obsolete,
@@ -173,7 +179,7 @@ public record Release(
                 markedAt);
     }
 
-    Release withNames(List<String> jobs, List<String> removed, List<String> kept) {
+    Release withNames(List<String> submitted, List<String> jobs, List<String> removed, List<String> kept) {
         return new Release(
                 number,
                 submission,
@@ -188,6 +194,7 @@ public record Release(
                 onHold,
                 failedPart,
                 failedTask,
+                limited(submitted),
                 limited(jobs),
                 limited(removed),
                 limited(kept),

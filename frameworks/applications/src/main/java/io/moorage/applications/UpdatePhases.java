@@ -53,7 +53,13 @@ final class UpdatePhases {
                         && needs.containsKey(one.part().name()))
                 .map(one -> one.part().name())
                 .toList();
-        var updated = release.withNames(ran, List.of(), List.of());
+        var applied = all.stream()
+                .filter(one -> one.child()
+                        .filter(child -> child.token().equals(release.name()) && child.stage() == Child.Stage.SUBMITTED)
+                        .isPresent())
+                .map(one -> one.part().name())
+                .toList();
+        var updated = release.withNames(applied, ran, List.of(), List.of());
         if (context.refusal().isPresent()) {
             return Rollback.begin(
                     status, updated, Failure.of("Its " + context.refusal().get()), context);
@@ -179,7 +185,7 @@ final class UpdatePhases {
         var list = JsonText.array();
         kept.forEach(list::add);
         records.putFact(number, "obsolete", list);
-        return updated.withNames(updated.ran(), obsolete.getOrDefault(true, List.of()), kept)
+        return updated.withNames(updated.applied(), updated.ran(), obsolete.getOrDefault(true, List.of()), kept)
                 .in(Release.Phase.PRUNING, "", context.now());
     }
 

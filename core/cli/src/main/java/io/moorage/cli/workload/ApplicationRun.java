@@ -87,13 +87,6 @@ final class ApplicationRun {
             addAdopted();
             return true;
         });
-        var roles = definitions.stream()
-                .map(definition -> definition.json().path("role").asText())
-                .distinct()
-                .toList();
-        if (roles.size() == 1 && !roles.getFirst().isEmpty()) {
-            request.put("role", roles.getFirst());
-        }
         var preparations =
                 new Preparations(verb, verb.master(), new PreparationJobs(verb, verb.master()), dryRun, false);
         var local = parts.stream()
@@ -158,13 +151,13 @@ final class ApplicationRun {
         }
     }
 
-    /** Returns the complete definition of a workload, or a missing node. */
+    /** Returns the definition of a workload, or a missing node. */
     private JsonNode stored(String kindName, String workload) {
         var answer = KindClient.at(verb.master(), kindName).view(workload, "definition");
         if (answer.unavailable()) {
             answer.orFail("Cannot read '%s:%s'.".formatted(kindName, workload), "Retry.");
         }
-        return answer.json().path("complete");
+        return answer.json().path("definition");
     }
 
     /** Has the master validate the request. */

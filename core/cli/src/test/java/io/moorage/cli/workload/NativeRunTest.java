@@ -161,9 +161,10 @@ class NativeRunTest {
     void shouldValidateAScheduleWithoutItsPendingParent() throws IOException {
         master.answer("GET " + FormatMaster.ROOT, 200, "{'kinds': [{'name': 'cron'}]}")
                 .answer("PUT cron", 200, "{'changed': true, 'after': {}}");
+        // Definitions with a source of their own are submitted one by one.
         var file = master.write(
                 "a.yaml",
-                "[{moorage: 1, kind: job, id: b, schedule: {after: a}}, {moorage: 1, kind: job, id: a, schedule: '@daily'}]");
+                "[{moorage: 1, kind: job, id: b, schedule: {after: a}}, {moorage: 1, kind: job, id: a, source: x, schedule: '@daily'}]");
 
         assertThat(master.moor("run", file, "--dry-run").output())
                 .containsSubsequence("+ cron:a", "+ cron:b", "{\"after\":\"a\"}");

@@ -167,7 +167,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
                         .map(owner -> KindClient.at(verb.master(), owner.kind())
                                 .view(owner.id(), "definition")
                                 .json()
-                                .at("/complete/origin")
+                                .at("/definition/origin")
                                 .asText())
                         .orElse(source));
     }

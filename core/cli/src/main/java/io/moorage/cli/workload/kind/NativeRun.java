@@ -78,7 +78,7 @@ public final class NativeRun implements Submission {
             after.forEach(restored.putArray("after")::add);
         }
         if (json.path("schedule") instanceof ObjectNode schedule && omitPending(schedule, definition.prerequisites())) {
-            restored.set("schedule", complete().path("schedule"));
+            restored.set("schedule", complete(definition).path("schedule"));
             if (!schedule.has("after")) {
                 schedule.put("at", "@daily");
             }
@@ -200,7 +200,7 @@ public final class NativeRun implements Submission {
                 id(),
                 response.path("created").asBoolean(),
                 changed,
-                complete().put("role", role));
+                complete(definition).put("role", role));
         var result = response.has("version") ? awaitRollout(submitted) : outcome.await(submitted);
         VolumeNotes.ofDefinition(verb, kind.master(), role, definition.json()).warnOfProblems();
         return result;
@@ -263,7 +263,7 @@ public final class NativeRun implements Submission {
                 .output(verb, "run");
     }
 
-    private ObjectNode complete() {
+    static ObjectNode complete(Definition definition) {
         return BundledFields.find(definition.json().path("kind").asText())
                 .map(table -> table.read(definition.json(), new Problems(Dialect.NATIVE))
                         .json())

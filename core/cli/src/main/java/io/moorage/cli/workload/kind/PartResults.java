@@ -139,7 +139,8 @@ public final class PartResults {
     /** Returns the longest time after which the master itself fails the update of a part. */
     public Optional<Duration> deadline() {
         return changed().stream()
-                .flatMap(part -> Units.duration(plan(part).at("/after/update/timeout").asText()).stream())
+                .map(part -> NativeRun.complete(part.definition()).at("/update/timeout"))
+                .flatMap(timeout -> Units.duration(timeout.asText()).stream())
                 .max(Comparator.naturalOrder());
     }
 
@@ -232,9 +233,12 @@ public final class PartResults {
 
     private Optional<String> neverFits(Part part) {
         var plan = plan(part);
-        if (!plan.path("changed").asBoolean() || !(plan.path("after") instanceof ObjectNode after)) {
+        if (!plan.path("changed").asBoolean()) {
             return Optional.empty();
         }
+        var after = plan.path("after") instanceof ObjectNode shown
+                ? shown
+                : NativeRun.complete(part.definition()).put("role", plan.path("role").asText("*"));
         cluster = cluster.or(() -> Cluster.readIfAvailable(verb.master()));
         return cluster.flatMap(known -> known.neverFitsNative(after));
     }

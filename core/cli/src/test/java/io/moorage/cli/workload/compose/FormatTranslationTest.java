@@ -186,7 +186,8 @@ class FormatTranslationTest {
                 """);
 
         assertThat(services).map(Service::name).containsExactly("db", "cache", "migrate", "web");
-        assertThat(translation.field("web", "/after")).isEqualTo("[/p/cache,job:p-migrate-0]");
+        assertThat(translation.field("web", "/after")).isEqualTo("[/p/cache,job:p-migrate]");
+        assertThat(translation.field("migrate", "/labels/MOORAGE_COMPOSE_RUN")).isEqualTo("1970-01-01T00:00:00Z");
         assertThat(translation.field("web", "/labels/MOORAGE_STARTED_DEPENDENCIES"))
                 .isEqualTo("/p/cache");
         assertThat(translation.field("migrate", "/after")).isEqualTo("[service:/p/db]");
