@@ -31,7 +31,7 @@ class KeptDataEndToEndTest {
     @BeforeAll
     static void start() throws Exception {
         assumeTrue(Files.exists(Path.of("/bin/busybox")), "needs busybox");
-        up = new LocalCluster("marathon-like");
+        up = new LocalCluster("marathon-like", "applications");
         var address = "127.0.0.1:" + Ports.free();
         repository = address + "/" + UUID.randomUUID();
         var config = Files.writeString(

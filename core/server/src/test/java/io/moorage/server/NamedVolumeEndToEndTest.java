@@ -28,7 +28,7 @@ class NamedVolumeEndToEndTest {
 
     @BeforeEach
     void start() throws IOException {
-        up = new LocalCluster("marathon-like", "batch", "chronos-like");
+        up = new LocalCluster("marathon-like", "batch", "chronos-like", "applications");
         Files.copy(
                 Path.of("../../plugins/directory-store/target/directory.zip"),
                 Files.createDirectories(up.data().resolve("master/stores")).resolve("directory.zip"));

@@ -50,7 +50,7 @@ class PrivateValuesEndToEndTest {
 
     @BeforeEach
     void create() throws IOException {
-        up = new LocalCluster("batch", "marathon-like", "chronos-like", "engines");
+        up = new LocalCluster("batch", "marathon-like", "chronos-like", "engines", "applications");
     }
 
     @AfterEach

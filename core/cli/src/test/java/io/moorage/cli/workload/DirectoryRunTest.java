@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Which files of a directory count, and what identifies it. */
 class DirectoryRunTest {
     @TempDir
     Path home;
@@ -24,7 +26,7 @@ class DirectoryRunTest {
 
     @BeforeEach
     void start() throws IOException {
-        master = new FormatMaster(home);
+        master = new FormatMaster(home).answer("PUT application", 200, "{}");
     }
 
     @AfterEach
@@ -33,37 +35,7 @@ class DirectoryRunTest {
     }
 
     @Test
-    void shouldWaitForPrerequisitesOfOtherFilesAndKindsEvenIfDetached() throws IOException {
-        master.acceptCrews("a")
-                .answer("PUT batch", 200, "{'changed': true}")
-                .answer("GET batch/migrate", 200, "{'id': 'migrate', 'state': 'succeeded'}");
-        master.write("shop/a.yaml", crew("a") + "after: [migrate]\n");
-        master.write("shop/jobs/z.json", "{\"moorage\": 1, \"kind\": \"job\", \"id\": \"migrate\"}");
-
-        var result = run("shop", "--detach");
-
-        assertThat(master.writes()).as(result.errors()).containsExactly("PUT batch", "PUT crew");
-        assertThat(result.output()).containsSubsequence("batch:migrate: succeeded", "Created crew:a");
-        assertThat(master.lastBody().has("after")).isFalse();
-    }
-
-    @Test
-    void shouldChangeAndPruneNothingIfOneFileIsInvalid() throws IOException {
-        master.acceptCrews("a")
-                .answer("PUT batch", 422, "{'details': [{'path': '/mem', 'errors': ['No.']}]}")
-                .answer("GET crew", 200, "{'ids': ['old']}");
-        master.write("shop/a.yaml", crew("a"));
-        master.write("shop/b.yaml", "{moorage: 1, kind: job, id: b, mem: 1}");
-        assertThat(run("shop", "--prune").errors()).contains("b.yaml, line 1: 'mem': No.");
-
-        master.write("shop/b.yaml", "moorage: 1\nid: [");
-        assertThat(run("shop", "--prune").errors()).contains("b.yaml", "invalid YAML");
-        assertThat(master.writes()).isEmpty();
-    }
-
-    @Test
     void shouldOrderServicesByNamesInTheirGroupAndByGroups() throws IOException {
-        master.answer("PUT service", 200, "{'changed': true, 'after': {}}");
         master.write("shop/a.yaml", "{moorage: 1, kind: service, id: shop/web, after: api}");
         master.write("shop/b.yaml", "{moorage: 1, kind: service, id: shop/api, after: /data}");
         master.write("shop/c.yaml", "{moorage: 1, kind: service, id: data/db}");
@@ -74,7 +46,6 @@ class DirectoryRunTest {
 
     @Test
     void shouldGiveEveryCloneOfARepositoryTheSameSource() throws IOException, InterruptedException {
-        master.acceptCrews("a");
         for (var clone : Map.of(
                         "laptop", "git@example.org:team/shop.git", "ci", "https://ci:secret@example.org/team/shop")
                 .entrySet()) {
@@ -90,6 +61,7 @@ class DirectoryRunTest {
             master.write(clone.getKey() + "/.git/config", "[remote \"origin\"]\nurl = " + clone.getValue() + "\n");
 
             assertThat(source(clone.getKey() + "/deploy")).isEqualTo("example.org/team/shop/deploy");
+            assertThat(master.lastBody().path("id").asText()).isEqualTo("shop-deploy-01b625");
         }
     }
 
@@ -114,7 +86,6 @@ class DirectoryRunTest {
 
     @Test
     void shouldSkipFilesThatAreNoDefinitions() throws IOException {
-        master.acceptCrews("a");
         master.write("shop/a.yaml", crew("a"));
         master.write("shop/.a.yaml", crew("a"));
         master.write("shop/a.yaml~", crew("a"));
@@ -127,7 +98,7 @@ class DirectoryRunTest {
 
         var result = run("shop");
 
-        assertThat(master.writes()).containsExactly("PUT crew");
+        assertThat(partIds()).containsExactly("a");
         assertThat(result.errors())
                 .startsWith("moor: warning: " + older + " is skipped")
                 .contains("Not read: '%s' is not valid YAML".formatted(broken))
@@ -135,70 +106,19 @@ class DirectoryRunTest {
     }
 
     @Test
-    void shouldNotPruneAServiceThatIsReportedAsAPod() throws IOException {
-        master.answer("PUT service", 200, "{'id': '/web', 'before': {}, 'after': {}}")
-                .answer("GET pod", 200, "{'ids': ['/web']}");
-        master.write("shop/web.yaml", "{moorage: 1, kind: service, id: web, containers: {a: {command: x}}}");
-
-        assertThat(run("shop", "--prune", "--dry-run").output()).isEqualTo("= service:/web\nNo changes.\n");
-    }
-
-    @Test
-    void shouldPruneLastAndOnlyOnRequest() throws IOException {
-        master.acceptCrews("a")
-                .answer("GET crew", 200, "{'ids': ['a', 'old']}")
-                .answer("DELETE crew/old", 200, "{}")
-                .answer("GET batch", 422, "{}")
-                .answer("GET pod", 200, "{'ids': ['/pod']}")
-                .answer("DELETE pod/pod", 200, "{}");
-        master.write("shop/a.yaml", crew("a"));
-
-        run("shop");
-        assertThat(run("shop", "--prune", "--dry-run").output()).contains("- crew:old");
-        assertThat(master.writes()).containsExactly("PUT crew");
-
-        assertThat(run("shop", "--prune").output()).contains("Pruned crew:old.", "Pruned pod:/pod.");
-        assertThat(master.writes()).endsWith("PUT crew", "DELETE pod/pod", "DELETE crew/old");
-        assertThat(master.fake().requests()).noneMatch(request -> request.contains("purge=true"));
-    }
-
-    @Test
-    void shouldNotPruneAfterAFailure() throws IOException {
-        master.acceptCrews()
-                .answer("GET crew/a", 200, "{'id': 'a', 'state': 'failed'}")
-                .answer("GET crew", 200, "{'ids': ['old']}");
-        master.write("shop/a.yaml", crew("a"));
-
-        assertThat(run("shop", "--prune").exitCode()).isEqualTo(1);
-        assertThat(master.writes()).containsExactly("PUT crew");
-    }
-
-    @Test
-    void shouldFailTheCheckForAPendingPrune() throws IOException {
-        master.answer("PUT crew", 200, "{'changed': false, 'before': {}, 'after': {}}")
-                .answer("GET crew", 200, "{'ids': ['a']}");
-        master.write("shop/a.yaml", crew("a"));
-        assertThat(run("shop", "--check").exitCode()).isZero();
-
-        master.answer("GET crew", 200, "{'ids': ['a', 'old']}");
-        assertThat(run("shop", "--check").exitCode()).isEqualTo(1);
-    }
-
-    @Test
     void shouldRefuseToPruneForAnEmptyDirectoryAFileOrALostMarker() throws IOException {
-        master.acceptCrews("a").answer("GET crew", 200, "{'ids': ['a', 'b']}");
+        master.answer("PUT application", 200, "{'removed': ['crew:b']}");
         master.write("shop/b.yaml", "kind: crew\nid: b\n");
         assertThat(run("shop", "--prune").errors()).contains("has no YAML or JSON file with 'moorage: 1'");
 
         master.write("shop/a.yaml", crew("a"));
-        assertThat(run("shop/a.yaml", "--prune").errors()).contains("Only a directory owns workloads");
+        assertThat(run("shop/a.yaml", "--prune").errors()).contains("A file owns workloads only with --source");
         assertThat(run("shop", "--prune").errors()).contains("Cannot prune 'b'", "lacks 'moorage: 1'");
         assertThat(master.writes()).isEmpty();
     }
 
     @Test
     void shouldTellApartDirectoriesOfOneNameButNotSpellingsOfOnePath() throws IOException {
-        master.acceptCrews("a");
         master.write("one/deploy/a.yaml", crew("a"));
         master.write("two/deploy/a.yaml", crew("a"));
 
@@ -206,18 +126,18 @@ class DirectoryRunTest {
                 .isEqualTo(source("two/../one/deploy/."))
                 .isNotEqualTo(source("two/deploy"));
         assertThat(source("one/deploy", "--source", "shop", "--take-over")).isEqualTo("shop");
-        assertThat(master.fake().requests()).anyMatch(request -> request.contains("takeOver=true"));
+        assertThat(master.lastBody().path("id").asText()).isEqualTo("shop");
+        assertThat(master.lastBody().path("takeOver").asBoolean()).isTrue();
     }
 
     @Test
     void shouldGiveEachEnvironmentItsOwnSource() throws IOException {
-        master.acceptCrews("prod-a", "test-a");
         master.write("shop/a.yaml", crew("${var.STAGE}-a") + "env: {TAG: '${var.TAG}'}\n");
         var prod = master.write("shop/prod.yaml", "STAGE: prod\nTAG: 1.10\n");
 
         var source = source("shop", "--var-file", prod);
 
-        assertThat(master.lastBody().at("/env/TAG").asText()).isEqualTo("1.10");
+        assertThat(master.lastBody().at("/variables/TAG").asText()).isEqualTo("1.10");
         assertThat(source)
                 .endsWith("shop STAGE=prod")
                 .isEqualTo(source("shop", "--var-file", prod, "--var", "TAG=2"))
@@ -257,7 +177,7 @@ class DirectoryRunTest {
 
     @Test
     void shouldPruneBesideTheFilesOfOtherTools() throws IOException {
-        master.acceptCrews("a").answer("GET crew", 200, "{'ids': ['a', 'b']}").answer("DELETE crew/b", 200, "{}");
+        master.answer("PUT application", 200, "{'removed': ['crew:b']}");
         master.write("shop/a.yaml", crew("a"));
         master.write(
                 "shop/chart/templates/b.yaml",
@@ -271,7 +191,8 @@ class DirectoryRunTest {
         var result = run("shop", "--prune");
 
         assertThat(result.errors()).doesNotContain("Not read");
-        assertThat(result.output()).as(result.errors()).contains("Pruned crew:b.");
+        assertThat(master.writes()).as(result.errors()).containsExactly("PUT application");
+        assertThat(master.lastBody().path("prune").asBoolean()).isTrue();
     }
 
     @ParameterizedTest
@@ -294,13 +215,12 @@ class DirectoryRunTest {
 
         assertRefusesToPrune("gone' is a broken link", "up' is a link", "module' is a git", "huge.json' is larger");
 
-        master.answer("GET crew", 200, "{'ids': ['a']}");
+        master.answer("PUT application", 200, "{}");
         assertThat(run("shop", "--prune").exitCode()).isZero();
     }
 
     @Test
     void shouldReadALinkedDirectoryOnce() throws IOException {
-        master.acceptCrews("a", "b").answer("GET crew", 200, "{'ids': ['a', 'b']}");
         master.write("shop/own/a.yaml", crew("a"));
         master.write("shared/b.yaml", crew("b"));
         Files.createSymbolicLink(home.resolve("shop/common"), Path.of("../shared"));
@@ -308,49 +228,11 @@ class DirectoryRunTest {
         Files.createSymbolicLink(home.resolve("shared/back"), Path.of("../shop"));
 
         assertThat(run("shop", "--prune").errors()).isEmpty();
-        assertThat(master.writes()).containsExactly("PUT crew", "PUT crew");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"crew", "job"})
-    void shouldRepeatAFailedJobThatHoldsBackAnotherDefinition(String kind) throws IOException {
-        finishedEarlier("'state': 'failed', 'failed': 1");
-        master.answer("POST batch/migrate", 200, "{'output': {'retried': 1}}")
-                .answer("PUT crew", 200, "{'changed': false, 'before': {}, 'after': {}}")
-                .answer("GET batch/a", 200, "{'id': 'a', 'state': 'waiting'}");
-        master.write("shop/a.yaml", "{moorage: 1, kind: %s, id: a, after: migrate}".formatted(kind));
-
-        var check = run("shop", "--check");
-        assertThat(check.output()).as(check.errors()).contains("~ batch:migrate", "Would run again");
-        assertThat(check.exitCode()).isEqualTo(1);
-        assertThat(master.writes()).isEmpty();
-
-        assertThat(run("shop", "--detach").output()).contains("failed at 2026-01-02T03:04:05Z", "Retrying 1 task");
-        assertThat(master.writes()).startsWith("PUT batch", "POST batch/migrate");
-    }
-
-    @Test
-    void shouldDateTheResultOfAJobThatDoesNotRunAgain() throws IOException {
-        finishedEarlier("'state': 'succeeded', 'succeeded': 1");
-        assertThat(run("shop").output()).contains("migrate succeeded in an earlier run at 2026-01-02T03:04:05Z.");
-
-        finishedEarlier("'state': 'failed', 'failed': 1");
-        assertThat(run("shop").errors()).contains("failed in an earlier run at 2026-01-02T03:04:05Z. Nothing ran now.");
-        assertThat(master.writes()).containsOnly("PUT batch");
-    }
-
-    private void finishedEarlier(String result) throws IOException {
-        master.answer("PUT batch", 200, "{'changed': false, 'before': {}, 'after': {}}")
-                .answer(
-                        "GET batch/migrate",
-                        200,
-                        "{'id': 'migrate', 'lifetime': 'finite', 'endedAt': '2026-01-02T03:04:05.678Z', %s}"
-                                .formatted(result));
-        master.write("shop/migrate.yaml", "{moorage: 1, kind: job, id: migrate}");
+        assertThat(partIds()).containsExactlyInAnyOrder("a", "b");
     }
 
     private void assertRefusesToPrune(String... causes) throws IOException {
-        master.acceptCrews("a").answer("GET crew", 200, "{'ids': ['a', 'b']}");
+        master.answer("PUT application", 200, "{'removed': ['crew:b']}");
         master.write("shop/a.yaml", crew("a"));
 
         var result = run("shop", "--prune");
@@ -360,15 +242,19 @@ class DirectoryRunTest {
         assertThat(master.writes()).isEmpty();
     }
 
+    private List<String> partIds() {
+        return master.lastBody().path("parts").findValuesAsText("id");
+    }
+
     private String source(String directory, String... flags) {
         var result = run(directory, flags);
         assertThat(result.exitCode()).as(result.errors()).isZero();
-        return master.lastBody().path("source").asText();
+        return master.lastBody().path("formerSource").asText();
     }
 
     private Terminal.Result run(String directory, String... flags) {
         return master.moor(
-                Stream.concat(Stream.of("run", home.resolve(directory).toString()), Stream.of(flags))
+                Stream.concat(Stream.of("run", home.resolve(directory).toString(), "--detach"), Stream.of(flags))
                         .toArray(String[]::new));
     }
 

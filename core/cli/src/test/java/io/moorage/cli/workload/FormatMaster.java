@@ -19,8 +19,8 @@ record FormatMaster(FakeMaster fake, Path home) implements AutoCloseable {
         fake.answer(
                 "GET " + ROOT,
                 200,
-                "{\"kinds\": [{\"name\": \"service\"}, {\"name\": \"pod\"}, {\"name\": \"batch\"}, {\"name\": \"crew\"}]}");
-        Stream.of("service", "pod", "batch", "crew")
+                "{\"kinds\": [{\"name\": \"service\"}, {\"name\": \"pod\"}, {\"name\": \"batch\"}, {\"name\": \"crew\"}, {\"name\": \"application\"}]}");
+        Stream.of("service", "pod", "batch", "crew", "application")
                 .forEach(kind -> fake.answerNow("GET " + ROOT + "/" + kind, 200, "{\"ids\": []}"));
         answer("GET service/web", 404, "{}");
     }

@@ -55,8 +55,6 @@ public record Actions(KindClient kind, String id) {
         if (run.path("state").asText().equals("FAILED")) {
             throw FailedException.refused(failure, run.path("message").asText(), remedy);
         }
-        var message = run.path("message").asText();
-        verb.say(id.startsWith("/") && message.contains(id) ? message : kind.reference(id) + ": " + message);
         var output = run.path("output");
         if (output.has("id") && output.has("submission") && !options.detach()) {
             var release = new ReleaseFollower(
@@ -70,7 +68,10 @@ public record Actions(KindClient kind, String id) {
             release.requireSuccess();
             verb.say(release.result());
             ((ObjectNode) run).set("release", release.json());
+            return run;
         }
+        var message = run.path("message").asText();
+        verb.say(id.startsWith("/") && message.contains(id) ? message : kind.reference(id) + ": " + message);
         return run;
     }
 

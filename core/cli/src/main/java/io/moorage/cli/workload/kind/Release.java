@@ -90,6 +90,8 @@ public record Release(WorkloadReport application, JsonNode json) {
         if (json.isMissingNode()) {
             return "%s is unchanged.".formatted(application.label());
         }
-        return hasEnded() ? name() + " succeeded." : "%s is on hold: %s".formatted(name(), message());
+        return hasEnded()
+                ? "%s succeeded. %s".formatted(name(), message()).strip()
+                : "%s is on hold: %s".formatted(name(), message());
     }
 }

@@ -45,7 +45,8 @@ public final class ReleaseFollower extends Follower<Release> {
         if (release.hasEnded() || release.isOnHold()) {
             return Step.DONE;
         }
-        boolean changed = (!release.message().isEmpty() && printProgress(release.message()))
+        var message = release.isAt("ROLLING_BACK") ? "Rolling back: " + release.message() : release.message();
+        boolean changed = (!message.isEmpty() && printProgress(message))
                 || !release.children().equals(children);
         children = release.children();
         printCauses(false);
