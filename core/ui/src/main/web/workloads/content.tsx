@@ -47,7 +47,7 @@ function draw(part: Part, scope: Scope, small: boolean) {
     case 'text':
       return localizeTimes(shortenIds(text));
     case 'detail':
-      return <small>{text}</small>;
+      return <small>{shortenIds(text)}</small>;
     case 'status':
       return <StatusBadge status={text} />;
     case 'time':

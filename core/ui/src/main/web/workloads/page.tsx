@@ -182,7 +182,7 @@ function Controls({ workload, kind: { kind, noun, formats, archives }, path }: P
   const buttons = page?.buttons ?? (formats.length > 0 ? [{ type: 'edit' as const, text: 'Edit', id }] : []);
   return (
     <MayChange kind={kind}>
-      {archives && <UploadButton kind={kind} id={id} />}
+      {archives && <UploadButton kind={kind} id={id} role={workload.role} />}
       <Content content={buttons} scope={{ kind, id }} />
       {page?.scaling && scalable && <ScaleButton id={id} noun={noun} path={path} component={scalable} advice={page.scaling} />}
       <ActionButtons id={id} noun={noun} path={path} except={page?.placedActions} />

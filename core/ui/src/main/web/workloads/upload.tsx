@@ -8,8 +8,15 @@ import { packDirectory } from './tar';
 
 const LABEL = '[a-z0-9]([a-z0-9\\-]*[a-z0-9])?';
 
+interface Props {
+  kind: string;
+  /** The workload to replace, and its role. */
+  id?: string;
+  role?: string;
+}
+
 /** A file input is not read from the form's data, whose files lose their relative paths. */
-function UploadDialog({ kind, id, onClose }: { kind: string; id: string; onClose: () => void }) {
+function UploadDialog({ kind, id = '', role, onClose }: Props & { onClose: () => void }) {
   const [directory, setDirectory] = useState(true);
   const [files, setFiles] = useState<File[]>([]);
   const [[name, environment]] = useState(id.split('/'));
@@ -17,7 +24,7 @@ function UploadDialog({ kind, id, onClose }: { kind: string; id: string; onClose
     const text = (field: string) => String(form.get(field) ?? '').trim();
     const target = [text('name'), text('environment')].filter(Boolean);
     const variables = parsePairs(String(form.get('variables'))).map(([key, value]) => [`variables.${key}`, value]);
-    const path = withQuery(apiPath('workloads', kind, ...target), { path: text('path'), prune: form.has('prune') });
+    const path = withQuery(apiPath('workloads', kind, ...target), { path: text('path'), role: text('role'), prune: form.has('prune') });
     const body = directory ? await packDirectory(files) : files[0];
     // An empty variable is a value too, which withQuery would drop.
     await fetchOk([path, String(new URLSearchParams(variables))].filter(Boolean).join('&'), { method: 'PUT', headers: { 'content-type': 'application/x-tar', 'x-moor-client': 'console' }, body });
@@ -47,6 +54,9 @@ function UploadDialog({ kind, id, onClose }: { kind: string; id: string; onClose
       <Field label="Path" hint="Optional: the directory or file with the definitions, such as deploy.">
         <input name="path" class="mono" />
       </Field>
+      <Field label="Role" hint="Optional. By default, that of your token.">
+        <input name="role" defaultValue={role === '*' ? '' : role} />
+      </Field>
       <Field label="Variables" hint="One NAME=VALUE per line.">
         <textarea name="variables" class="mono" rows={2} spellcheck={false} />
       </Field>
@@ -57,10 +67,10 @@ function UploadDialog({ kind, id, onClose }: { kind: string; id: string; onClose
   );
 }
 
-export function UploadButton({ kind, id = '' }: { kind: string; id?: string }) {
+export function UploadButton(props: Props) {
   return (
-    <DialogButton text="Deploy" class={id ? undefined : 'primary'}>
-      {(close) => <UploadDialog kind={kind} id={id} onClose={close} />}
+    <DialogButton text="Deploy" class={props.id ? undefined : 'primary'}>
+      {(close) => <UploadDialog {...props} onClose={close} />}
     </DialogButton>
   );
 }

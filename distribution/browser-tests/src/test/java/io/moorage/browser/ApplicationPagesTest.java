@@ -37,7 +37,7 @@ class ApplicationPagesTest extends PageTest {
             }
         });
         webhook.start();
-        start(List.of(), "applications");
+        startWithAllPlugins(List.of());
     }
 
     @AfterAll

@@ -95,6 +95,12 @@ public final class RunVerb extends AskingVerb {
             description = "with --env: start new volumes from the newest snapshots of this application's volumes")
     private Optional<String> volumesFrom = Optional.empty();
 
+    @Option(
+            names = "--notify",
+            paramLabel = "URL",
+            description = "send a webhook when a release of the application fails; secret:NAME reads the URL from a secret")
+    private Optional<String> notifyUrl = Optional.empty();
+
     @Option(names = "--replace", description = "reset service fields that the file omits to their defaults")
     private boolean replace;
 
@@ -185,6 +191,12 @@ public final class RunVerb extends AskingVerb {
     }
 
     private ExitCode runOneByOne(List<Definition> definitions) throws InterruptedException {
+        if (notifyUrl.isPresent()) {
+            throw FailedException.usage(
+                    "Cannot use '--notify' with '%s'.".formatted(file),
+                    "The file is not run as an application.",
+                    "Add the field 'notify' to its definitions, or pass --source NAME.");
+        }
         if (options.force()
                 && definitions.stream().allMatch(definition -> definition.has(Definition.Trait.CREATED_ONCE))) {
             throw FailedException.usage(
@@ -298,6 +310,8 @@ public final class RunVerb extends AskingVerb {
         ApplicationName.commit(this, file).ifPresent(commit -> request.put("commit", commit));
         watchTime().ifPresent(time -> request.put("watch", time.toMillis() + "ms"));
         expire.ifPresent(time -> request.put("expire", time));
+        notifyUrl.ifPresent(url -> request.putObject("notify")
+                .put(url.startsWith("secret:") ? "secret" : "url", url.replaceFirst("^secret:", "")));
         volumesFrom.ifPresent(other -> request.put("volumesFrom", Release.applicationId(other)));
         return request;
     }

@@ -24,7 +24,8 @@ record Description(Verb verb, WorkloadReport report) {
     void print(Causes causes, List<String> stderr) {
         var json = report.json();
         var rollout = report.rollout();
-        verb.say(report.name() + ": " + (json.has("summary") ? report.headline() : report.progress(causes)));
+        var headline = json.has("summary") ? report.headline() : report.progress(causes);
+        verb.say(report.name() + ": " + headline);
         verb.say("  role: " + json.path("role").asText());
         json.optional("owner").ifPresent(owner -> verb.say("  owner: " + owner.asText()));
         for (var child : json.path("children")) {
@@ -44,6 +45,7 @@ record Description(Verb verb, WorkloadReport report) {
                 .toList();
         Json.texts(json.path("notes")).stream()
                 .filter(note -> !causes.covers(note) && replaced.stream().noneMatch(note::endsWith))
+                .filter(note -> report.children().isEmpty() || !headline.contains(note))
                 .forEach(note -> verb.say("  " + note));
         if (json.has("summary")) {
             // The first reason repeats the summary.

@@ -351,6 +351,9 @@ public final class WorkloadReport implements Workload {
                         report -> message().startsWith(report.at("/sentences/0").asText("\n")));
         printer.sentences(repeated || message().isEmpty() ? List.of() : List.of(message()));
         for (var work : waitingWork()) {
+            if (work.waiting() == 0 && json.has("children")) {
+                continue;
+            }
             printer.sentences(List.of(
                     "%s: %s waiting".formatted(work.json().path("id").asText(), Words.count(work.waiting(), "task"))));
             printer.placement(work, (ObjectNode) work.json());
