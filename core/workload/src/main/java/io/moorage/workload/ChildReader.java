@@ -79,7 +79,9 @@ record ChildReader(
 
     /** Returns the report of a removed child whose tasks have not all terminated. */
     Optional<ChildReport> stopping(Turn turn, ChildReport last) {
-        var instances = instances(turn, last.id());
+        var instances = owned.isPresent()
+                ? instances(turn, last.id())
+                : get(turn, last.id(), Map.of()).map(ChildReader::tasks).orElse(List.of());
         return instances.isEmpty() || definition(turn, last.id()).isPresent()
                 ? Optional.empty()
                 : Optional.of(new ChildReport(
