@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.operator.Context;
+import io.moorage.workload.operator.Outcome;
 import io.moorage.workload.spec.SecretUses;
 import java.util.List;
 import java.util.Map;
@@ -19,63 +20,62 @@ final class SecretVersions {
 
     private SecretVersions() {}
 
-    /** Returns empty until the list has arrived. A submitter who may not list secrets pins none. */
+    /** Returns empty until the lists have arrived. A submitter who may not list secrets pins none. */
     static Optional<JsonNode> inUse(List<Part> parts, Function<Part, Role> roles, Context context) {
         var versions = JsonText.object();
-        var users = parts.stream()
-                .filter(part -> !SecretUses.names(part.definition()).isEmpty())
-                .toList();
-        if (users.isEmpty()) {
-            return Optional.of(versions);
-        }
-        return list(context).map(secrets -> {
-            for (var part : users) {
-                var role = roles.apply(part).value();
-                SecretUses.names(part.definition())
-                        .forEach(name -> find(secrets, role, name)
-                                .ifPresent(secret ->
-                                        versions.withObjectProperty(role).set(name, secret.path("version"))));
+        boolean complete = true;
+        for (var part : parts) {
+            for (var name : SecretUses.names(part.definition())) {
+                var role = roles.apply(part);
+                var list = list(role, context);
+                complete &= list.isPresent();
+                list.flatMap(outcome -> find(outcome, role, name))
+                        .ifPresent(secret ->
+                                versions.withObjectProperty(role.value()).set(name, secret.path("version")));
             }
-            return versions;
-        });
+        }
+        return complete ? Optional.of(versions) : Optional.empty();
     }
 
-    /** Pins the secrets that have changed since a release. Returns empty until the list has arrived. */
+    /** Pins the secrets that have changed since a release. Returns empty until the lists have arrived. */
     static Optional<List<Part>> restore(
             List<Part> parts, Function<Part, Role> roles, JsonNode earlier, Context context) {
-        if (earlier.isEmpty()) {
-            return Optional.of(parts);
+        var restored = parts.stream()
+                .map(part -> restore(part, roles.apply(part), earlier, context))
+                .toList();
+        return restored.contains(Optional.empty())
+                ? Optional.empty()
+                : Optional.of(restored.stream().map(Optional::orElseThrow).toList());
+    }
+
+    private static Optional<Part> restore(Part part, Role role, JsonNode earlier, Context context) {
+        var changed = new TreeMap<String, Integer>();
+        for (var name : SecretUses.names(part.definition())) {
+            int version = earlier.path(role.value()).path(name).asInt();
+            if (version == 0
+                    || SecretUses.pin(part.definition(), Map.of(name, version)).equals(part.definition())) {
+                continue;
+            }
+            var list = list(role, context);
+            if (list.isEmpty()) {
+                return Optional.empty();
+            }
+            var secret = find(list.get(), role, name)
+                    .filter(found -> found.path("versions")
+                            .valueStream()
+                            .anyMatch(one -> one.path("version").asInt() == version))
+                    .orElseThrow(() -> new InvalidReleaseException(
+                            part,
+                            "ran with version %d of the secret '%s', which is gone or which you may not list. To use the newest version, run the files of that release again."
+                                    .formatted(version, name)));
+            if (secret.path("version").asInt() != version) {
+                changed.put(name, version);
+            }
         }
-        return list(context)
-                .map(secrets -> parts.stream()
-                        .map(part -> {
-                            var role = roles.apply(part).value();
-                            var changed = new TreeMap<String, Integer>();
-                            earlier.path(role).forEachEntry((name, version) -> {
-                                if (find(secrets, role, name)
-                                        .filter(secret -> secret.path("version").asInt() != version.asInt())
-                                        .isPresent()) {
-                                    changed.put(name, version.asInt());
-                                }
-                            });
-                            changed.forEach((name, version) -> {
-                                boolean kept = find(secrets, role, name)
-                                        .orElseThrow()
-                                        .path("versions")
-                                        .valueStream()
-                                        .anyMatch(one -> one.path("version").asInt() == version);
-                                if (!kept
-                                        && !SecretUses.pin(part.definition(), Map.of(name, version))
-                                                .equals(part.definition())) {
-                                    throw new InvalidReleaseException(
-                                            part,
-                                            "ran with version %d of the secret '%s', which is no longer kept. Run the files of that release again to use the newest version."
-                                                    .formatted(version, name));
-                                }
-                            });
-                            return part.withDefinition((ObjectNode) SecretUses.pin(part.definition(), changed));
-                        })
-                        .toList());
+        return Optional.of(
+                changed.isEmpty()
+                        ? part
+                        : part.withDefinition((ObjectNode) SecretUses.pin(part.definition(), changed)));
     }
 
     /** Returns a sentence on the pinned secrets, with a leading space, or nothing. */
@@ -97,15 +97,16 @@ final class SecretVersions {
                         .formatted(String.join(", ", pinned));
     }
 
-    private static Optional<JsonNode> list(Context context) {
-        return context.call("GET", "/moorage/v1/secrets", Map.of(), JsonText.object())
-                .map(outcome -> Api.json(outcome).path("secrets"));
+    private static Optional<Outcome> list(Role role, Context context) {
+        return context.call("GET", "/moorage/v1/secrets", Map.of("role", role.value()), JsonText.object());
     }
 
-    private static Optional<JsonNode> find(JsonNode secrets, String role, String name) {
-        return secrets.valueStream()
+    private static Optional<JsonNode> find(Outcome list, Role role, String name) {
+        return Api.json(list)
+                .path("secrets")
+                .valueStream()
                 .filter(secret -> secret.path("name").asText().equals(name)
-                        && secret.path("role").asText().equals(role))
+                        && secret.path("role").asText().equals(role.value()))
                 .findFirst();
     }
 }
