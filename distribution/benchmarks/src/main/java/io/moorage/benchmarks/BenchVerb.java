@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
             LaunchCommand.class,
             OffersCommand.class,
             OperatorCommand.class,
+            ReleasesCommand.class,
             PeerCommand.class,
             PluginsCommand.class,
             PoolsCommand.class,
