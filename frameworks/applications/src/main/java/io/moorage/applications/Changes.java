@@ -39,7 +39,7 @@ final class Changes {
                 && child.exists()
                 && !child.modified()
                 && part.matches(child)
-                && (Part.imagesOf(child).isEmpty() || Part.imagesOf(child).containsAll(part.images()));
+                && part.runsImagesOf(child);
     }
 
     /** Returns the workloads that the parts no longer include. */

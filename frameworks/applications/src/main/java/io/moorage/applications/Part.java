@@ -123,6 +123,12 @@ record Part(
                 child.definition());
     }
 
+    /** Returns whether a child's tags have the part's digests, as far as both are known. */
+    boolean runsImagesOf(Child child) {
+        var reported = imagesOf(child);
+        return reported.isEmpty() || reported.containsAll(images);
+    }
+
     Part withDefinition(ObjectNode changed) {
         return new Part(
                 index,

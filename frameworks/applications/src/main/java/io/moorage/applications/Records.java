@@ -88,7 +88,7 @@ record Records(Map<String, JsonNode> all) {
         all.remove(BEFORE);
     }
 
-    /** Returns what the newest release, or its rollback, found to do when it began. */
+    /** Returns what the newest release found to do when it began. */
     Map<String, Changes.Need> needs() {
         var needs = new HashMap<String, Changes.Need>();
         get(NEEDS).forEachEntry((name, need) -> needs.put(name, Changes.Need.valueOf(need.asText())));

@@ -18,15 +18,6 @@ record Rollback(Application request, Status status, Release release, Context con
         var failed = release.withFailure(failure);
         var before = records.before();
         if (before.isPresent() && status.current() > 0) {
-            var restored = before.get().stream().filter(part -> !part.isJob()).toList();
-            var needs = Changes.needs(restored, context);
-            // A part that no release has reached keeps the changes that people have made.
-            restored.stream()
-                    .filter(part -> context.find(part.name())
-                            .filter(child -> Changes.isPart(child) && part.matches(child))
-                            .isPresent())
-                    .forEach(part -> needs.remove(part.name()));
-            records.putNeeds(needs);
             return failed.in(Release.Phase.ROLLING_BACK, failure.message() + jobs(release, context), context.now());
         }
         records.removeBefore();
@@ -77,7 +68,10 @@ record Rollback(Application request, Status status, Release release, Context con
                 .filter(part -> !part.isJob())
                 .map(part -> part.withDirectory(directories.getOrDefault(part.name(), "")))
                 .toList();
-        var needs = records.needs();
+        // A submission that was under way at the failure can still arrive, so this is not decided once.
+        var needs = parts.stream()
+                .filter(part -> context.find(part.name()).filter(child -> isUntouched(part, child, token)).isEmpty())
+                .collect(Collectors.toMap(Part::name, part -> Changes.Need.CHANGE));
         var pending = needs.keySet().stream()
                 .filter(name -> context.find(name)
                         .filter(child -> child.token().equals(token))
@@ -120,5 +114,10 @@ record Rollback(Application request, Status status, Release release, Context con
                         Release.Phase.ROLLED_BACK,
                         "%s All parts are back at release %d.".formatted(release.message(), status.current()),
                         context.now()));
+    }
+
+    /** A part that no release has reached keeps the changes that people have made. */
+    private static boolean isUntouched(Part part, Child child, String token) {
+        return Changes.isPart(child) && !child.token().equals(token) && part.matches(child) && part.runsImagesOf(child);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.applications;
 
+import java.util.function.Predicate;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.ReportText;
 import io.moorage.workload.operator.Child;
@@ -46,7 +47,15 @@ final class UpdatePhases {
                 .map(Part::name)
                 .collect(Collectors.toSet());
         var submissions = new Submissions(request, context, parts, Rollback.handOvers(parts, pending, context));
-        var all = new Update(context, submissions, release.name(), needs, release.ran()).advance(parts);
+        var update = new Update(context, submissions, release.name(), needs, release.ran());
+        var decisive = new DecisiveParts(parts, needs, before);
+        Predicate<Update.Progress> fails = one -> one.stage() == Update.Stage.FAILED && decisive.canFail(one.part());
+        var all = update.preview(parts);
+        if (release.phase() == Release.Phase.UPDATING && all.stream().anyMatch(fails)) {
+            Changes.keep(context, child -> true);
+        } else {
+            all = update.advance(parts);
+        }
         var ran = all.stream()
                 .filter(one -> one.part().isJob()
                         && one.stage() == Update.Stage.DONE
@@ -67,10 +76,7 @@ final class UpdatePhases {
         if (release.phase() == Release.Phase.FINISHING) {
             return finish(updated, all);
         }
-        var decisive = new DecisiveParts(parts, needs, before);
-        var failed = all.stream()
-                .filter(one -> one.stage() == Update.Stage.FAILED && decisive.canFail(one.part()))
-                .findFirst();
+        var failed = all.stream().filter(fails).findFirst();
         if (failed.isPresent()) {
             return Rollback.begin(status, updated, failed.get().failure(), context);
         }
