@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,6 +39,14 @@ class ApplicationPagesTest extends PageTest {
         });
         webhook.start();
         startWithAllPlugins(List.of());
+    }
+
+    /** The console opens on the overview only without applications. */
+    @AfterEach
+    void removeBlog() throws IOException {
+        if (up.api().has(ROUTE + "/blog")) {
+            up.run("rm", "application:blog");
+        }
     }
 
     @AfterAll
@@ -138,7 +147,6 @@ class ApplicationPagesTest extends PageTest {
         var release = awaitEnd("blog", 1);
         assertThat(release.path("phase").asText()).as(release.toString()).isEqualTo("SUCCEEDED");
         assertThat(up.run("logs", "application:blog")).contains("greetings");
-        up.run("rm", "application:blog");
     }
 
     private Locator field(String label) {
