@@ -30,7 +30,7 @@ class ApplicationPagesTest extends PageTest {
     private static HttpServer webhook;
 
     @BeforeAll
-    static void startCluster() throws IOException {
+    static void startCluster(@TempDir Path directory) throws IOException {
         webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
             try (exchange) {
                 NOTIFICATIONS.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
@@ -38,7 +38,9 @@ class ApplicationPagesTest extends PageTest {
             }
         });
         webhook.start();
-        startWithAllPlugins(List.of());
+        var policy = Files.writeString(directory.resolve("policy.json"), """
+                {"notify": {"*": ["http://127.0.0.1:%d"]}}""".formatted(webhook.getAddress().getPort()));
+        startWithAllPlugins(List.of("--launch-policy", policy.toString()));
     }
 
     /** The console opens on the overview only without applications. */
@@ -154,13 +156,15 @@ class ApplicationPagesTest extends PageTest {
     }
 
     private static void release(String id, String command, int number) {
+        var notify = "\"notify\": {\"url\": \"http://127.0.0.1:%d/\"},"
+                .formatted(webhook.getAddress().getPort());
         up.api().put(ROUTE, """
-                {"moorage": 1, "kind": "application", "id": "%s", "commit": "%s", "notify": {"url": "http://127.0.0.1:%d/"}, "parts": [
+                {"moorage": 1, "kind": "application", "id": "%s", "commit": "%s", %s "parts": [
                   {"moorage": 1, "kind": "job", "id": "migrate", "command": "echo migrated", "cpus": 0.01, "mem": "16MiB",
                    "volumes": {"files": {"name": "files", "size": "16MiB"}}},
                   {"moorage": 1, "kind": "job", "id": "nightly", "schedule": "0 3 1 1 *", "command": "true", "mem": "16MiB"},
                   {"moorage": 1, "kind": "service", "id": "web", "command": "%s", "cpus": 0.01, "mem": "16MiB"}]}
-                """.formatted(id, MARKUP.substring(0, MARKUP.indexOf("<script")), webhook.getAddress().getPort(), command));
+                """.formatted(id, MARKUP.substring(0, MARKUP.indexOf("<script")), id.contains("/") ? "" : notify, command));
         awaitEnd(id, number);
     }
 

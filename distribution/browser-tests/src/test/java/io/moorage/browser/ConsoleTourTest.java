@@ -72,6 +72,9 @@ class ConsoleTourTest extends PageTest {
         startWithAllPlugins(List.of(
                 "--agents", "2", "--resources", "cpus:8;mem:8192", "--prices", "cpus=0.04,mem=0.005,currency=USD"));
         new SampleWork(up).submit();
+        up.api().put("/moorage/v1/workloads/application", """
+                {"moorage": 1, "kind": "application", "id": "blog", "parts": [
+                  {"moorage": 1, "kind": "service", "id": "blog", "command": "sleep 3600", "cpus": 0.01, "mem": "16MiB"}]}""");
         up.api().post("/moorage/v1/workloads/pool", """
                 {"id": "spare", "provider": "local", "max": 1,
                  "types": [{"name": "small", "resources": {"cpus": 0.01, "mem": 1}, "pricePerHour": 0.05}]}""");
