@@ -168,7 +168,7 @@ class PreparationsTest {
 
         assertThat(failure("shop"))
                 .startsWith("Cannot install the Python requirements in 'requirements.txt' of 'api'.")
-                .contains("3");
+                .contains("Its job exited with code 3.");
         assertThat(status("shop").path("failedJob").asText()).startsWith("batch:install");
         assertThat(Preparations.isComplete(pinned("shop", python("api", SOURCE)))).isFalse();
     }

@@ -136,7 +136,10 @@ final class PreparationJobs {
                 throw failure("Its job was removed.");
             }
             if (job.state() == Workload.State.FAILED) {
-                throw failure(job.report().at("/result/cause").asText(job.message()));
+                throw failure(job.report()
+                        .at("/result/cause")
+                        .asText(job.message())
+                        .replaceFirst("^Task 0 ", "Its job "));
             }
             if (job.state() == Workload.State.WAITING) {
                 requireFit(job.report().at("/waiting/0/wants"));
