@@ -131,11 +131,12 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
                         .isPresent();
     }
 
-    /** Returns the new value of {@code source} if nothing else changes. */
+    /** Returns the new {@code source} if an owner takes the workload over as it is. A directory's file restarts what has failed. */
     private static Optional<String> onlyNewSource(ObjectNode before, ObjectNode after) {
         return Origin.of(after)
                 .source()
-                .filter(any -> !Origin.of(before).equals(Origin.of(after))
+                .filter(source -> Owner.ofSource(source).isPresent()
+                        && !Origin.of(before).equals(Origin.of(after))
                         && before.deepCopy()
                                 .without("source")
                                 .toString()

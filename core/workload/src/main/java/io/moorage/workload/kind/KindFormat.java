@@ -86,7 +86,7 @@ public interface KindFormat {
     }
 
     /**
-     * Stores a definition that differs only in {@code source}, and disturbs nothing. By default it returns false, and the action of {@link
+     * Stores a definition that only names another owner in {@code source}, and disturbs nothing. By default it returns false, and the action of {@link
      * #prepare} runs instead.
      *
      * @since 0.6
