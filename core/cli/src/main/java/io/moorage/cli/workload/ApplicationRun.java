@@ -83,6 +83,11 @@ final class ApplicationRun {
         var definitions = parts.stream().map(PartResults.Part::definition).toList();
         var after = new AfterField(verb.master(), definitions);
         outage.bridge(() -> {
+            // This error lists the kinds that the caller may use.
+            definitions.stream()
+                    .map(Definition::kindName)
+                    .distinct()
+                    .forEach(name -> KindClient.named(verb.master(), name));
             definitions.forEach(after::qualify);
             addAdopted();
             return true;

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,6 +50,9 @@ public final class PartResults {
     private final JsonNode response;
     private final Map<String, JsonNode> plans;
     private final Map<String, Part> unannounced = new LinkedHashMap<>();
+    private final List<Part> starting = new ArrayList<>();
+    private final Set<String> printed = new HashSet<>();
+    private final Map<String, KindClient> kinds = new HashMap<>();
     private Optional<Cluster> cluster = Optional.empty();
 
     public PartResults(AskingVerb verb, List<Part> parts, JsonNode response) {
@@ -113,11 +118,6 @@ public final class PartResults {
     /** Prints what is known once the master has accepted the submission. Fails for a part that cannot start. */
     public void accepted(String application) {
         printWarnings();
-        for (var part : parts.size() <= LISTED_MAX ? parts : List.<Part>of()) {
-            if (!differs(plan(part))) {
-                verb.say("%s is unchanged.".formatted(part.reference()));
-            }
-        }
         for (var part : changed()) {
             if (plan(part).path("created").asBoolean()) {
                 NativeRun.warnOfOtherKept(verb, verb.master(), part.id(), part.definition());
@@ -144,10 +144,49 @@ public final class PartResults {
                 .max(Comparator.naturalOrder());
     }
 
-    /** Prints the parts that the release has submitted since the last call. */
+    /** Prints the parts that have become ready, and those that the release has submitted, since the last call. */
     public void announce(Release release) {
+        var children = byKey(release.children().stream());
         for (var key : Json.texts(release.json().path("applied"))) {
-            Optional.ofNullable(unannounced.remove(key)).ifPresent(this::announce);
+            Optional.ofNullable(unannounced.remove(key)).ifPresent(part -> {
+                announce(part);
+                starting.add(part);
+            });
+            starting.removeIf(part -> part.key().equals(key)
+                    && release.isAt("UPDATING|FINISHING")
+                    && isReady(children.getOrDefault(key, MissingNode.getInstance()))
+                    && printIfReady(part));
+        }
+    }
+
+    private static boolean isReady(JsonNode child) {
+        return WorkloadReport.stateOf(child).matches("ready|succeeded");
+    }
+
+    /** The application may still have the state from before the update, so the part's own report decides. */
+    private boolean printIfReady(Part part) {
+        if (printed.size() >= LISTED_MAX) {
+            return true;
+        }
+        try {
+            var ready = report(part)
+                    .filter(report -> isReady(report.json())
+                            && report.rollout().stream().allMatch(rollout -> rollout.isAt("SETTLED")));
+            ready.ifPresent(report -> printState(part, report));
+            return ready.isPresent();
+        } catch (FailedException unavailable) {
+            return false;
+        }
+    }
+
+    private Optional<WorkloadReport> report(Part part) {
+        var kind = kinds.computeIfAbsent(part.definition().kindName(), name -> KindClient.named(verb.master(), name));
+        return kind.findWithDetails(part.id()).or(() -> kind.findDefined(part.id()));
+    }
+
+    private void printIfUnchanged(Part part) {
+        if (parts.size() <= LISTED_MAX && !differs(plan(part))) {
+            verb.say("%s is unchanged.".formatted(part.reference()));
         }
     }
 
@@ -163,6 +202,7 @@ public final class PartResults {
     public List<JsonNode> detach(String application) {
         changed().forEach(part -> verb.say(
                 (plan(part).path("created").asBoolean() ? "Creating %s." : "Updating %s.").formatted(part.reference())));
+        parts.forEach(this::printIfUnchanged);
         verb.say("Check progress with 'moor describe %s%s'.".formatted(application, verb.sameMaster()));
         return parts.stream()
                 .<JsonNode>map(part -> identify(part)
@@ -185,12 +225,10 @@ public final class PartResults {
         var shown = verb.json() || parts.size() <= LISTED_MAX
                 ? parts
                 : changed().stream().limit(LISTED_MAX).toList();
-        var kinds = new HashMap<String, KindClient>();
         for (var part : shown) {
-            var kind = kinds.computeIfAbsent(
-                    part.definition().kindName(), name -> KindClient.named(verb.master(), name));
-            var report = kind.findWithDetails(part.id()).or(() -> kind.findDefined(part.id()));
-            report.filter(any -> !unannounced.containsKey(part.key()))
+            var report = report(part);
+            printIfUnchanged(part);
+            report.filter(any -> !unannounced.containsKey(part.key()) && !printed.contains(part.key()))
                     .ifPresent(found -> printState(part, found));
             results.add(report.map(found -> found.output(verb, "run"))
                     .orElseGet(() -> identify(part)));
@@ -205,6 +243,7 @@ public final class PartResults {
     }
 
     private void printState(Part part, WorkloadReport report) {
+        printed.add(part.key());
         if (report.replacesTasks()) {
             verb.say(RolloutFollower.result(report));
             RolloutFollower.printAddresses(verb, report, report);
