@@ -398,6 +398,6 @@ class TeamContainersTest {
 
     private static void run(TestHost owner, String... definitions) {
         owner.with("FILE", String.join("---\n", definitions))
-                .output("echo \"$FILE\" >file.yaml; moor run --detach file.yaml");
+                .output("echo \"$FILE\" | moor run --detach -");
     }
 }

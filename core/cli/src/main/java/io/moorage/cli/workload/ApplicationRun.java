@@ -22,6 +22,7 @@ import io.moorage.cli.workload.local.PreparationJobs;
 import io.moorage.cli.workload.prepare.Preparations;
 import io.moorage.workload.child.Owner;
 import io.moorage.workload.format.Variables;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,9 @@ import java.util.stream.Stream;
 
 /** Sends the definitions of one {@code moor run} to the master as a release of an application, and follows it. */
 final class ApplicationRun {
+    private static final Duration DETACH_MAX = Duration.ofSeconds(5);
+    private static final Duration DETACH_POLL = Duration.ofMillis(50);
+
     private final AskingVerb verb;
     private final ObjectNode request;
     private final RunSequence.Flags flags;
@@ -178,6 +182,7 @@ final class ApplicationRun {
         accepted.accept(results);
         long submission = response.path("submission").asLong();
         if (flags.options().detach()) {
+            awaitFirstParts(results, submission);
             return results.detach(kind.reference(id));
         }
         var keys = Stream.concat(parts.stream().map(PartResults.Part::key), results.removed().stream());
@@ -196,6 +201,19 @@ final class ApplicationRun {
         var outcomes = outage.bridge(() -> results.conclude(own));
         verb.say(own.result());
         return outcomes;
+    }
+
+    /** Waits a moment for the parts that need nothing else, so that the user's next command finds them. */
+    private void awaitFirstParts(PartResults results, long submission) throws InterruptedException {
+        long end = System.nanoTime() + DETACH_MAX.toNanos();
+        while (results.awaitsIndependentPart() && System.nanoTime() - end < 0) {
+            var release = outage.bridge(() -> kind.find(id)).map(report -> Release.of(report, submission));
+            release.ifPresent(results::announce);
+            if (release.isEmpty() || release.get().hasEnded() || release.get().waitsForJob()) {
+                return;
+            }
+            Thread.sleep(DETACH_POLL);
+        }
     }
 
     private JsonNode send(boolean dryRun) {

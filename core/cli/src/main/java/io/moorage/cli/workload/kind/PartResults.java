@@ -198,9 +198,15 @@ public final class PartResults {
         verb.say(line.formatted(part.reference()));
     }
 
-    /** Prints what the release will change, for a command that does not wait for it. */
+    /** Returns whether the release has yet to submit a part that comes after no other workload. */
+    public boolean awaitsIndependentPart() {
+        return unannounced.values().stream()
+                .anyMatch(part -> part.definition().links().after().isEmpty());
+    }
+
+    /** Prints what the release has yet to change, for a command that does not wait for it. */
     public List<JsonNode> detach(String application) {
-        changed().forEach(part -> verb.say(
+        unannounced.values().forEach(part -> verb.say(
                 (plan(part).path("created").asBoolean() ? "Creating %s." : "Updating %s.").formatted(part.reference())));
         parts.forEach(this::printIfUnchanged);
         verb.say("Check progress with 'moor describe %s%s'.".formatted(application, verb.sameMaster()));

@@ -19,7 +19,7 @@ public record Release(WorkloadReport application, JsonNode json) {
         return reference.replaceFirst("^" + KIND + ":", "");
     }
 
-    static Release of(WorkloadReport application, long submission) {
+    public static Release of(WorkloadReport application, long submission) {
         return new Release(
                 application,
                 application
@@ -36,12 +36,18 @@ public record Release(WorkloadReport application, JsonNode json) {
         return json.path("phase").asText().matches(phases);
     }
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return isAt("SUCCEEDED|FAILED|ROLLED_BACK|REPLACED");
     }
 
     public boolean isInProgress() {
         return !json.isMissingNode() && !hasEnded();
+    }
+
+    /** Returns whether a build or an earlier release holds back all parts. */
+    public boolean waitsForJob() {
+        return isAt("WAITING|READING|PREPARING")
+                && children().stream().anyMatch(child -> WorkloadReport.stateOf(child).equals("running"));
     }
 
     boolean isOnHold() {
