@@ -88,6 +88,7 @@ public final class ApplicationOperator extends Operator<Application, Status> {
         var response = JsonText.object().put("changed", true);
         var removed = response.putArray("removed");
         if (request.archive().isPresent()) {
+            ArchiveReading.check(request);
             context.verdict(true, response);
             return;
         }

@@ -98,6 +98,7 @@ final class ReleaseRun {
         if (progress.failed() || context.refusal().isPresent()) {
             return fail(preparationFailure(progress.message(), progress.job()));
         }
+        progress.request().ifPresent(read -> ArchiveReading.keepLines(read, context));
         progress.request()
                 .ifPresent(read -> records.putFiles(
                         number,
@@ -131,7 +132,8 @@ final class ReleaseRun {
             var outcome = entry.getValue();
             if (outcome.filter(found -> !found.succeeded()).isPresent()) {
                 return fail(new Failure(
-                        "'%s' is refused. %s".formatted(name, outcome.get().error()),
+                        "'%s' is refused. %s".formatted(name, outcome.get().error())
+                                + ArchiveReading.locate(request, entry.getKey(), outcome.get(), context),
                         Optional.of(name),
                         Optional.empty()));
             }

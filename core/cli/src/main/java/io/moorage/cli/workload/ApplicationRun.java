@@ -11,6 +11,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.cli.workload.kind.KindClient;
@@ -30,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,6 +86,48 @@ final class ApplicationRun {
 
     /** Completes the request, and uploads the local files unless this is a dry run. */
     void prepare(boolean dryRun) throws InterruptedException {
+        prepare(dryRun, this::probedRoles);
+    }
+
+    /**
+     * Completes the request in the job that reads an archive. Its token may have fewer rights than the submitter, so it makes
+     * no dry run. Its directory is another one each time.
+     */
+    void prepareUnchecked() throws InterruptedException {
+        prepare(false, () -> {
+            var own = LocalBundle.defaultRole(verb.master());
+            return part -> part.definition()
+                    .json()
+                    .optional("role")
+                    .map(named -> new Role(named.asText()))
+                    .map(role -> environment.map(copy -> copy.role(role)).orElse(role))
+                    .map(Role::value)
+                    .orElse(own);
+        });
+        request.path("parts").forEach(part -> ((ObjectNode) part).remove("x-directory"));
+    }
+
+    /** Returns the IDs of the application's workloads that are not among the parts, other than the job that runs this command. */
+    List<String> obsolete() {
+        var children = PartResults.byKey(
+                kind.find(id).stream().flatMap(report -> report.json().path("children").valueStream()));
+        var defined = parts.stream().map(PartResults.Part::key).collect(Collectors.toSet());
+        var task = verb.surroundings().variable("MESOS_TASK_ID").orElse("");
+        return children.keySet().stream()
+                .filter(key -> !defined.contains(key))
+                .map(PartResults::idOf)
+                .filter(child -> !task.startsWith(child + "."))
+                .map(child -> environment.flatMap(copy -> copy.originalId(child)).orElse(child))
+                .sorted()
+                .toList();
+    }
+
+    ObjectNode request() {
+        return request;
+    }
+
+    private void prepare(boolean dryRun, Supplier<Function<PartResults.Part, String>> findRoles)
+            throws InterruptedException {
         var definitions = parts.stream().map(PartResults.Part::definition).toList();
         var after = new AfterField(verb.master(), definitions);
         outage.bridge(() -> {
@@ -101,26 +145,28 @@ final class ApplicationRun {
         var local = parts.stream()
                 .filter(part -> preparations.hasLocalInputs(part.definition()))
                 .toList();
-        var probe = local.isEmpty() ? Json.object() : probe();
-        var plans = PartResults.byKey(probe.path("children").valueStream());
-        for (var part : local) {
-            var role = Optional.ofNullable(plans.get(part.key()))
-                    .orElseGet(() -> stored(part.definition().kindName(), part.id()))
-                    .path("role")
-                    .asText(probe.path("role").asText(Role.DEFAULT.value()));
-            preparations.resolvePart(part.definition(), part.id(), role);
+        if (!local.isEmpty()) {
+            var roles = findRoles.get();
+            for (var part : local) {
+                preparations.resolvePart(part.definition(), part.id(), roles.apply(part));
+            }
         }
         request.set("parts", write(part -> part.notation().withVariables(part)));
     }
 
     /** Validates the parts before anything is uploaded, and has the master choose their roles. */
-    private JsonNode probe() {
+    private Function<PartResults.Part, String> probedRoles() {
         request.set("parts", write(part -> {
             var stubbed = part.json().deepCopy();
             Preparations.stub(stubbed);
             return (ObjectNode) Variables.escape(stubbed);
         }));
-        return send(true);
+        var probe = send(true);
+        var plans = PartResults.byKey(probe.path("children").valueStream());
+        return part -> Optional.ofNullable(plans.get(part.key()))
+                .orElseGet(() -> stored(part.definition().kindName(), part.id()))
+                .path("role")
+                .asText(probe.path("role").asText(Role.DEFAULT.value()));
     }
 
     private ArrayNode write(Function<Definition, ObjectNode> writer) {

@@ -116,6 +116,15 @@ public final class RunVerb extends AskingVerb {
                     "how long new instances of a service or pod must stay up (default: MOOR_WATCH, or 3s; 0s with 'moorage: 1' and a health check)")
     private Optional<String> watch = Optional.empty();
 
+    @Option(
+            names = "--print-request",
+            description = "upload an application's files and secrets, and print its request instead of sending it")
+    private boolean printRequest;
+
+    /** The ID of the application whose job reads its archive. The master validates the parts, with the rights of the submitter. */
+    @Option(names = "--archive-of", hidden = true)
+    private Optional<String> archiveOf = Optional.empty();
+
     private Optional<Map<String, String>> values = Optional.empty();
     private Runnable beforeSubmission = () -> {};
 
@@ -128,6 +137,12 @@ public final class RunVerb extends AskingVerb {
         values = variables.values();
         dryRun |= check;
         checkFlags();
+        archiveOf.ifPresent(id -> {
+            printRequest = true;
+            takeOver = true;
+            source = Optional.of(id);
+            file = DefinitionDirectory.composeFileInstead(file).orElse(file);
+        });
         if (!file.equals("-") && !file.isEmpty() && Files.isDirectory(Path.of(file))) {
             return runDirectory(DefinitionDirectory.read(file, variables(), this::warn));
         }
@@ -171,8 +186,21 @@ public final class RunVerb extends AskingVerb {
         return runOneByOne(definitions);
     }
 
+    /** Standard output has nothing but a printed request. */
+    @Override
+    public void say(String line) {
+        if (printRequest) {
+            surroundings().err().println(printable(line));
+        } else {
+            super.say(line);
+        }
+    }
+
     private void checkFlags() {
         var what = "Cannot run '%s'.".formatted(file);
+        if (printRequest && dryRun) {
+            throw FailedException.usage(what, "--print-request uploads files, unlike a dry run.", "Use only one.");
+        }
         if (source.filter(String::isBlank).isPresent()) {
             throw FailedException.usage(what, "The value of --source is empty.", "Specify a name.");
         }
@@ -196,6 +224,12 @@ public final class RunVerb extends AskingVerb {
                     "Cannot use '--notify' with '%s'.".formatted(file),
                     "The file is not run as an application.",
                     "Add the field 'notify' to its definitions, or pass --source NAME.");
+        }
+        if (printRequest) {
+            throw FailedException.usage(
+                    "Cannot use '--print-request' with '%s'.".formatted(file),
+                    "The file is not an application.",
+                    "Add --source NAME.");
         }
         if (options.force()
                 && definitions.stream().allMatch(definition -> definition.has(Definition.Trait.CREATED_ONCE))) {
@@ -257,6 +291,13 @@ public final class RunVerb extends AskingVerb {
             throws InterruptedException {
         expandPassedVariables(definitions);
         warnOfHosts(definitions);
+        if (archiveOf.isPresent()) {
+            application.prepareUnchecked();
+            if (prune) {
+                beforePruning.accept(application.obsolete());
+            }
+            return print(application.request().set("x-lines", PrintedRequest.lines(definitions)));
+        }
         application.prepare(dryRun);
         boolean prunes = prune || (check && complete);
         var plan = dryRun || prune ? Optional.of(application.plan()) : Optional.<PartResults>empty();
@@ -269,11 +310,11 @@ public final class RunVerb extends AskingVerb {
                         .formatted(Files.isDirectory(Path.of(file)) ? "directory" : "file", String.join(", ", known.removed())));
             }
         };
+        if (printRequest) {
+            return print(application.request());
+        }
         if (!dryRun) {
-            outage().bridge(() -> {
-                beforeSubmission.run();
-                return true;
-            });
+            storeSecrets();
             answer(Json.object().arrayNode().addAll(application.apply(warnOfObsolete)));
             return ExitCode.OK;
         }
@@ -281,6 +322,19 @@ public final class RunVerb extends AskingVerb {
         plan.ifPresent(warnOfObsolete);
         answer(Json.object().arrayNode().addAll(results));
         return endPreview(definitions, results, results.stream().anyMatch(result -> result.has("whyNot")));
+    }
+
+    private void storeSecrets() {
+        outage().bridge(() -> {
+            beforeSubmission.run();
+            return true;
+        });
+    }
+
+    private ExitCode print(JsonNode request) {
+        storeSecrets();
+        surroundings().out().println(PrintedRequest.text(request));
+        return ExitCode.OK;
     }
 
     private ApplicationRun application(ObjectNode request, List<Definition> definitions) {
@@ -294,7 +348,7 @@ public final class RunVerb extends AskingVerb {
     }
 
     private String applicationId(String name) {
-        return name + environment.map("/"::concat).orElse("");
+        return archiveOf.orElse(name + environment.map("/"::concat).orElse(""));
     }
 
     /** Returns an application without its parts. */

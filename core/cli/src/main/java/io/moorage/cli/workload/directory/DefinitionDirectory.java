@@ -7,12 +7,15 @@ import io.moorage.cli.workload.definition.SubmissionOrder;
 import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.workload.format.Variables;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The definitions in a directory and its subdirectories. A YAML or JSON file counts if it has {@code moorage: 1}, so code, Compose files
@@ -24,6 +27,24 @@ public record DefinitionDirectory(List<Definition> definitions, SkippedFiles ski
     /** Also matches a first line such as {@code moorage 1} or {@code moorage=1}, so that the typo is reported as an error. */
     private static final Pattern MARKER =
             Pattern.compile("(?m)(?:^[ \\t-]*|[{,]\\s*)[\"']?moorage[\"']?\\s*:|^moorage[^\\w\\n]{0,3}1[ \\t]*$");
+
+    /** Returns the Compose file of a directory that has one, and no definitions. */
+    public static Optional<String> composeFileInstead(String directory) {
+        var compose = Stream.of("compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml")
+                .map(name -> Path.of(directory, name).normalize())
+                .filter(Files::isRegularFile)
+                .findFirst();
+        try {
+            for (var path : compose.isEmpty() ? List.<Path>of() : new DefinitionFiles(Path.of(directory)).candidates()) {
+                if (MARKER.matcher(DefinitionFiles.text(path)).find()) {
+                    return Optional.empty();
+                }
+            }
+            return compose.map(Path::toString);
+        } catch (IOException reportedByRead) {
+            return Optional.empty();
+        }
+    }
 
     public static DefinitionDirectory read(String directory, Map<String, String> values, Consumer<String> warnings) {
         var variables = new Variables(values);
