@@ -19,12 +19,20 @@ public final class Capabilities {
     /** A master takes check-ins and names witnesses, and an agent acts as one. */
     public static final String WITNESSES = "witnesses";
 
+    /** An agent keeps the names and connections of an environment's tasks apart from their team's. */
+    public static final String ENVIRONMENTS = "environments";
+
     public static final SortedSet<String> MASTER =
             sorted(Set.of(PythonEnvironment.CAPABILITY, VolumeCopy.CAPABILITY, WITNESSES));
 
     /** The capabilities of agents. {@link RuntimeStatus#CAPABILITIES} lists those that depend on the host. */
-    public static final SortedSet<String> AGENT = sorted(
-            Set.of(PythonEnvironment.CAPABILITY, RuntimeStatus.BUILDAH, STORE_COPY, VolumeCopy.CAPABILITY, WITNESSES));
+    public static final SortedSet<String> AGENT = sorted(Set.of(
+            ENVIRONMENTS,
+            PythonEnvironment.CAPABILITY,
+            RuntimeStatus.BUILDAH,
+            STORE_COPY,
+            VolumeCopy.CAPABILITY,
+            WITNESSES));
 
     static final int COUNT_MAX = 256;
     static final int NAME_LENGTH_MAX = 128;

@@ -77,7 +77,11 @@ class EnvironmentBoundaryTest {
     private static void startProduction(TestHost team) {
         team.output("echo hunter2 | moor secret set password");
         run(team, "shop/db", "shop", PROCESS + ON_NODE1 + "visibleTo: [shop]\nvolumes: {data: {name: orders, size: 9MiB}}");
-        exec(team, "shop/db", "umask 077; mkdir data/rows; echo first >data/rows/1; ln -s /etc/passwd data/link");
+        // The hosts share a file system, so a copy that followed the link would take the original from its owner.
+        exec(
+                team,
+                "shop/db",
+                "umask 077; mkdir data/rows; echo first >data/rows/1; ln -s $(readlink data)/rows/1 data/link");
         team.output("moor volume snapshot orders");
     }
 
@@ -91,9 +95,9 @@ class EnvironmentBoundaryTest {
                 STAGING,
                 PROCESS + "routes: [staging.shop.test]\ntoken: write\nvolumes: {data: {name: orders, size: 9MiB}}");
 
-        assertThat(exec(staging, "shop/db-staging", "echo second >>data/rows/1; cat data/rows/1; stat -Lc %U data/link"))
-                .contains("first\nsecond\nroot");
-        assertThat(exec(team, "shop/db", "cat data/rows/1")).doesNotContain("second");
+        assertThat(exec(staging, "shop/db-staging", "echo second >>data/rows/1; cat data/rows/1"))
+                .contains("first\nsecond");
+        assertThat(exec(team, "shop/db", "cat data/rows/1")).contains("first").doesNotContain("second");
     }
 
     private static void checkNamesAndNetwork(TestHost team, TestHost staging) {
@@ -138,7 +142,9 @@ class EnvironmentBoundaryTest {
                     "scale /shop/db 0",
                     "secret rm password --role shop",
                     "volume export orders ~/export --role shop")) {
-                assertThat(shell.run("moor " + command).exitCode()).as(command).isNotZero();
+                var result = shell.run("moor " + command);
+                assertThat(result.exitCode()).as(command).isNotZero();
+                assertThat(result.output()).as(command).doesNotContain("Invalid arguments");
             }
             shell.output("moor batch run --cpus 0.1 -- true");
         }
@@ -151,7 +157,7 @@ class EnvironmentBoundaryTest {
                 mkdir code; echo tested >code/version
                 echo '{moorage: 1, kind: service, id: shop/code-staging, cpus: 0.1, workdir: code, image: {local: "%s"}}' >code.yaml
                 moor run code.yaml""".formatted(MultiHostCluster.IMAGE));
-        var list = "moor bundles --json | grep -o '\"%s[0-9a-f]*\"' | tr -d '\"'";
+        var list = "moor bundles -o json | grep -o '\"%s[0-9a-f]*\"' | tr -d '\"'";
         var image = staging.output(list.formatted("stored:sha256:")).strip();
         var code = staging.output(list.formatted("sha256:"))
                 .lines()

@@ -129,6 +129,31 @@ class RuntimePlacementTest {
         assertThat(get(BatchWatch.BATCH, "/moorage/v1/batch/sweep")).contains("cannot install Python environments");
     }
 
+    @Test
+    void shouldSendAnEnvironmentOnlyToAgentsThatSeparateIt() {
+        // given
+        var lacking = new TreeSet<>(Capabilities.AGENT);
+        lacking.remove(Capabilities.ENVIRONMENTS);
+        var resources = Resources.of(4, 1024, 1024);
+        cluster.addAgent(
+                new AgentInfo("old", "10.0.0.9", 5051, resources, new TreeMap<>(), "0.5", Optional.empty(), lacking),
+                SimHost::asCommandSays);
+        cluster.boot();
+        cluster.run(Duration.ofSeconds(3));
+
+        // when
+        post(
+                SERVICE,
+                "/v2/apps",
+                "{'id':'web','role':'env.shop.staging','cmd':'run','cpus':0.1,'instances':3,'constraints':[['hostname','UNIQUE']]}");
+        cluster.run(WAIT);
+
+        // then
+        assertThat(cluster.agents())
+                .extracting(agent -> agent.host().running().size())
+                .containsExactly(1, 1, 0);
+    }
+
     private void submitImages() {
         cluster.boot();
         cluster.run(Duration.ofSeconds(3));

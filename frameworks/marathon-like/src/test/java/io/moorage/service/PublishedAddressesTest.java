@@ -183,6 +183,15 @@ class PublishedAddressesTest {
     }
 
     @Test
+    void shouldPublishTheApplicationOfAService() {
+        put(
+                "/moorage/v1/workloads/service",
+                "{'moorage':1,'kind':'service','id':'db','command':'run','source':'shop'}");
+
+        assertThat(service("/db").application()).contains("shop");
+    }
+
+    @Test
     void shouldChangeVisibilityWithoutARestartAndStoreIt() {
         put("/v2/apps/web", "{'cmd':'run'}");
         put("/v2/pods/pod", POD.replace("%s", ""));

@@ -93,20 +93,23 @@ public record ServiceAddresses(
      */
     public static Optional<ServiceAddresses> resolve(
             String id, Role reader, Function<String, Optional<ServiceAddresses>> byId) {
-        return Environment.of(reader)
-                .flatMap(environment -> byId.apply(environment.copyId(id)))
+        return Environment.of(reader).stream()
+                .flatMap(environment -> environment.copyNames(id).stream())
+                .flatMap(copy -> byId.apply(copy).stream())
                 .filter(copy -> copy.sharesNetworkWith(reader))
+                .findFirst()
                 .or(() -> byId.apply(id).filter(service -> service.isVisibleTo(reader) && !service.misleads(reader)));
     }
 
     /** Returns whether the reader's files could mean another service by this one's ID. */
     private boolean misleads(Role reader) {
-        return originalId().isEmpty()
-                && !sharesNetworkWith(reader)
-                && (Environment.of(role).isPresent()
-                        || Environment.of(reader)
-                                .filter(environment -> isOriginalFor(environment, reader))
-                                .isPresent());
+        if (Environment.of(role).isPresent()) {
+            // Without its suffix, it could have the ID of a service that production lacks for the moment.
+            return originalId().isEmpty() && !sharesNetworkWith(reader);
+        }
+        return Environment.of(reader)
+                .filter(environment -> isOriginalFor(environment, reader))
+                .isPresent();
     }
 
     /** Environments have the same files, so they would otherwise reach a shared original for as long as its copy is missing. */
@@ -123,7 +126,7 @@ public record ServiceAddresses(
      * @since 0.6
      */
     public Optional<String> originalId() {
-        return Environment.of(role).flatMap(environment -> environment.originalId(name));
+        return Environment.of(role).flatMap(environment -> environment.originalName(name));
     }
 
     /** Returns whether a framework has the {@link #LABEL}. */

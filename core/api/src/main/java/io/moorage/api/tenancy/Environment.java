@@ -2,6 +2,7 @@ package io.moorage.api.tenancy;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -97,5 +98,20 @@ public record Environment(String application, String name) {
         return Optional.of(copy)
                 .filter(id -> id.endsWith(suffix))
                 .map(id -> id.substring(0, id.length() - suffix.length()));
+    }
+
+    /** Returns the names that the copy of a service can have. An operator publishes {@code /db/primary} for its workload {@code db}. */
+    public List<String> copyNames(String service) {
+        int slash = service.lastIndexOf('/');
+        return slash <= 0
+                ? List.of(copyId(service))
+                : List.of(copyId(service), copyId(service.substring(0, slash)) + service.substring(slash));
+    }
+
+    /** Reverses {@link #copyNames}. */
+    public Optional<String> originalName(String service) {
+        int slash = Math.max(0, service.lastIndexOf('/'));
+        return originalId(service)
+                .or(() -> originalId(service.substring(0, slash)).map(id -> id + service.substring(slash)));
     }
 }

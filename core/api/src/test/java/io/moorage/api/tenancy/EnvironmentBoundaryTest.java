@@ -63,6 +63,14 @@ class EnvironmentBoundaryTest {
     }
 
     @Test
+    void shouldResolveTheNamesThatAnOperatorPublishesBelowItsWorkload() {
+        var copy = service("/db-staging/primary", STAGING, null, null);
+
+        assertThat(resolve("/db/primary", STAGING, copy)).contains(copy);
+        assertThat(copy.originalId()).contains("/db/primary");
+    }
+
+    @Test
     void shouldLetNoServiceStandInForAnotherAcrossTheEdge() {
         assertThat(resolve("/db", STAGING, service("/db-staging", new Role("blue/env.shop.staging"), "*", null)))
                 .isEmpty();

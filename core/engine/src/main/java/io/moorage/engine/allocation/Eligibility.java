@@ -4,6 +4,7 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Value;
 import io.moorage.engine.rule.OfferRule.AgentTest;
+import io.moorage.link.Capabilities;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,8 @@ final class Eligibility {
             SortedMap<String, Value> attributes,
             Optional<FaultDomain> domain,
             boolean hasGpus,
-            boolean filtersPorts) {}
+            boolean filtersPorts,
+            boolean separatesEnvironments) {}
 
     /** Claimants of which rules ask the same. */
     private static final class Group {
@@ -169,7 +171,8 @@ final class Eligibility {
                 agent.attributes(),
                 agent.domain(),
                 agent.hasGpus(),
-                agent.filtersPorts());
+                agent.filtersPorts(),
+                agent.capabilities().contains(Capabilities.ENVIRONMENTS));
     }
 
     void remove(int slot) {

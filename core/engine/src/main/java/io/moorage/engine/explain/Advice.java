@@ -68,6 +68,7 @@ public sealed interface Advice {
                     "subscribe framework '%s' with the label %s=true, if its tasks may be interrupted"
                             .formatted(frameworkId.value(), MachineLabels.INTERRUPTIBLE);
                 case "firewall" -> "run agent '%s' as root, with nftables".formatted(agentId.value());
+                case "environments" -> "upgrade agent '%s'".formatted(agentId.value());
                 case UnknownKind.NAME ->
                     "subscribe framework '%s' with the REVOCABLE_RESOURCES capability".formatted(frameworkId.value());
                 default ->

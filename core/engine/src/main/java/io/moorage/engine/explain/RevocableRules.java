@@ -14,6 +14,7 @@ final class RevocableRules {
             new Barred("interruptible"),
             new Barred("offer constraints"),
             new Barred("firewall"),
+            new Barred("environments"),
             new NotLending(),
             new NoDeviceFits(true),
             new TooLittleIdle(),

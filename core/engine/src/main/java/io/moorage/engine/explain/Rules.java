@@ -13,6 +13,7 @@ final class Rules {
             new Barred("interruptible"),
             new Barred("offer constraints"),
             new Barred("firewall"),
+            new Barred("environments"),
             new AgentTooSmall(),
             new NoDeviceFits(true),
             new TooMuchReserved(),

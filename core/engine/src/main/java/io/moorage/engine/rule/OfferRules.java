@@ -6,6 +6,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.rule.OfferRule.AgentTest;
 import io.moorage.engine.state.Decided;
@@ -32,12 +33,14 @@ public record OfferRules(List<OfferRule> all) {
         return new OfferRules(rules);
     }
 
-    /** Adds the rule that depends on the launch policy and the tokens, if it applies to a framework in this role. */
+    /** Adds the rules that apply to a framework in this role, and that a machine passes only once its agent has registered. */
     public OfferRules forClaimant(Decided decided, FrameworkId id, Role role) {
-        return FirewallRule.appliesTo(decided, id, role)
-                ? new OfferRules(Stream.concat(all.stream(), Stream.of(new FirewallRule()))
-                        .toList())
-                : this;
+        var rules = FirewallRule.appliesTo(decided, id, role) ? with(new FirewallRule()) : this;
+        return Environment.of(role).isPresent() ? rules.with(new EnvironmentRule()) : rules;
+    }
+
+    private OfferRules with(OfferRule rule) {
+        return new OfferRules(Stream.concat(all.stream(), Stream.of(rule)).toList());
     }
 
     /** What they ask of agents for a framework in that role; equal for claimants to whom the same applies. */

@@ -151,14 +151,16 @@ class VolumeRecoveryTest extends VolumeScene {
                 .containsExactly(Kind.SNAPSHOT_FAILED, Kind.SNAPSHOT_LATE);
     }
 
-    @Test
-    void shouldCloneOnlyWithinTheRoleAndKeepTheSnapshotMeanwhile() {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/env.shop.staging"})
+    void shouldCloneOnlyWithinTheRoleAndKeepTheSnapshotMeanwhile(String environment) {
         run(one, mount("data", 100));
         var source = new VolumeSource.Snapshot(volume("data").id(), snapshot(one, "data"));
         assertThat(ask(new VolumeChange.Create(
-                        new Role("other"), "copy", 100, VolumeSettings.DEFAULT, source, Optional.empty())))
+                        new Role("other" + environment), "copy", 100, VolumeSettings.DEFAULT, source, Optional.empty())))
                 .contains("no such snapshot");
-        ask(new VolumeChange.Create(SHOP, "copy", 100, VolumeSettings.DEFAULT, source, Optional.empty()));
+        var role = new Role(SHOP.value() + environment);
+        ask(new VolumeChange.Create(role, "copy", 100, VolumeSettings.DEFAULT, source, Optional.empty()));
         var expired = snapshot(one, "data");
         ask(new VolumeChange.ForgetSnapshots(
                 source.volumeId(), Set.of(source.snapshotId(), expired, snapshot(one, "data"))));

@@ -75,7 +75,7 @@ public final class FileUpdates {
                 .roles()
                 .apply(container)
                 .flatMap(Environment::of)
-                .ifPresent(environment -> names.forEach(name -> ids.add(environment.copyId(name))));
+                .ifPresent(environment -> names.forEach(name -> ids.addAll(environment.copyNames(name))));
         return ids;
     }
 
