@@ -12,7 +12,10 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ApplicationPagesTest extends PageTest {
     private static final String ROUTE = "/moorage/v1/workloads/application";
     private static final List<String> NOTIFICATIONS = new CopyOnWriteArrayList<>();
+    private static final Map<String, Integer> PRINTED = new HashMap<>();
     private static HttpServer webhook;
 
     @BeforeAll
@@ -47,7 +51,7 @@ class ApplicationPagesTest extends PageTest {
     @AfterEach
     void removeBlog() throws IOException {
         if (up.api().has(ROUTE + "/blog")) {
-            up.run("rm", "application:blog");
+            moor("rm", "application:blog");
         }
     }
 
@@ -98,30 +102,30 @@ class ApplicationPagesTest extends PageTest {
         assertThat(dialog()).containsText("3 parts");
         button("Remove application").click();
         up.await("the application is gone", () -> !up.api().has(ROUTE + "/shop"));
-        assertThat(up.run("rm", "application:shop/staging")).contains("The named volume 'files' stays");
-        assertThat(up.run("ps")).doesNotContain("web-staging");
+        assertThat(moor("rm", "application:shop/staging")).contains("The named volume 'files' stays");
+        assertThat(moor("ps")).doesNotContain("web-staging");
     }
 
     private static void checkCommands() throws IOException {
-        assertThat(up.run("ps")).containsPattern("shop +r2 \\(r3 rolled back\\) +ready +3/3");
-        assertThat(up.run("ps", "application:shop")).contains("batch:migrate").doesNotContain("staging");
-        assertThat(up.run("describe", "application:shop"))
+        assertThat(moor("ps")).containsPattern("shop +r2 \\(r3 rolled back\\) +ready +3/3");
+        assertThat(moor("ps", "application:shop")).contains("batch:migrate").doesNotContain("staging");
+        assertThat(moor("describe", "application:shop"))
                 .contains("from shop/staging", "environment shop/staging: ready")
                 .doesNotContain("Definition:");
-        assertThat(up.run("logs", "application:shop"))
+        assertThat(moor("logs", "application:shop"))
                 .containsPattern("web\\S+ \\| two")
                 .containsPattern("migrate\\S+ \\| migrated")
                 .doesNotContain("staging");
-        assertThat(up.run("logs", "application:shop", "--since", "1h")).contains("| one", "| two");
-        assertThat(up.run("logs", "application:shop", "--grep", "Traceback|migrated"))
+        assertThat(moor("logs", "application:shop", "--since", "1h")).contains("| one", "| two");
+        assertThat(moor("logs", "application:shop", "--grep", "Traceback|migrated"))
                 .contains("| Traceback", "| migrated")
                 .doesNotContain("staging");
-        assertThat(up.run("logs", "application:shop", "--previous")).containsPattern("web\\S+ \\| ");
-        assertThat(up.run("events", "application:shop"))
+        assertThat(moor("logs", "application:shop", "--previous")).containsPattern("web\\S+ \\| ");
+        assertThat(moor("events", "application:shop"))
                 .contains("rolled back release 3", "'/web'")
                 .doesNotContain("staging");
-        assertThat(up.run("top", "--workload", "application:shop")).contains("/web").doesNotContain("staging");
-        assertThat(up.run("usage", "--workload", "application:shop")).contains("/web").doesNotContain("staging");
+        assertThat(moor("top", "--workload", "application:shop")).contains("/web").doesNotContain("staging");
+        assertThat(moor("usage", "--workload", "application:shop")).contains("/web").doesNotContain("staging");
         assertThat(up.api().require("/moorage/v1/lists/problems").toString()).contains("Release 3 was rolled back");
     }
 
@@ -148,7 +152,13 @@ class ApplicationPagesTest extends PageTest {
         assertThat(page.locator("main")).containsText(Pattern.compile("blog.*Parts.*Releases"));
         var release = awaitEnd("blog", 1);
         assertThat(release.path("phase").asText()).as(release.toString()).isEqualTo("SUCCEEDED");
-        assertThat(up.run("logs", "application:blog")).contains("greetings");
+        assertThat(moor("logs", "application:blog")).contains("greetings");
+    }
+
+    /** Returns the output of this run alone. The cluster appends it to that of the command's earlier runs. */
+    private static String moor(String... arguments) throws IOException {
+        var all = up.run(arguments);
+        return all.substring(Objects.requireNonNullElse(PRINTED.put(arguments[0], all.length()), 0));
     }
 
     private Locator field(String label) {
