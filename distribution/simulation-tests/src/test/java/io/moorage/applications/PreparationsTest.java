@@ -23,6 +23,7 @@ import io.moorage.workload.operator.Child;
 import io.moorage.workload.operator.Context;
 import io.moorage.workload.operator.FieldInfo;
 import io.moorage.workload.operator.Operator;
+import io.moorage.workload.prepare.PreparedTasks;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -90,7 +91,7 @@ class PreparationsTest {
 
         finishAll();
         assertThat(steps()).containsExactly("install");
-        assertThat(Preparations.isComplete(pinned("shop", python("api", SOURCE)))).isFalse();
+        assertThat(isComplete(pinned("shop", python("api", SOURCE)))).isFalse();
 
         finishAll();
         assertThat(status("shop").path("state").asText()).isEqualTo("DONE");
@@ -170,7 +171,7 @@ class PreparationsTest {
                 .startsWith("Cannot install the Python requirements in 'requirements.txt' of 'api'.")
                 .contains("Its job exited with code 3.");
         assertThat(status("shop").path("failedJob").asText()).startsWith("batch:install");
-        assertThat(Preparations.isComplete(pinned("shop", python("api", SOURCE)))).isFalse();
+        assertThat(isComplete(pinned("shop", python("api", SOURCE)))).isFalse();
     }
 
     @Test
@@ -195,7 +196,8 @@ class PreparationsTest {
     void shouldFailIfAPersonRemovesAJob() {
         submit("shop", built("web", 5));
 
-        cluster.delete(JOBS + "/" + cluster.get(JOBS).json().at("/workloads/0/id").asText() + "?force=true");
+        cluster.delete(
+                JOBS + "/" + cluster.get(JOBS).json().at("/workloads/0/id").asText() + "?force=true");
         pass();
 
         assertThat(failure("shop")).startsWith("Cannot build the image of 'web'.");
@@ -247,8 +249,8 @@ class PreparationsTest {
         var pinned = Preparations.pinned(pod, Optional.empty(), Map.of());
 
         assertThat(StoredImage.parse(pinned.at("/containers/a/image").asText())).isPresent();
-        assertThat(Preparations.isComplete(pinned)).isFalse();
-        assertThat(Preparations.isComplete(locked("api", SOURCE, LOCK))).isTrue();
+        assertThat(isComplete(pinned)).isFalse();
+        assertThat(isComplete(locked("api", SOURCE, LOCK))).isTrue();
         assertThat(pod).isEqualTo(given);
     }
 
@@ -359,5 +361,9 @@ class PreparationsTest {
 
     private static JsonNode json(String text) {
         return ((Parsed.Document) JsonText.parse(text)).node();
+    }
+
+    private static boolean isComplete(ObjectNode pinned) {
+        return !pinned.toString().contains(PreparedTasks.PLACEHOLDER);
     }
 }

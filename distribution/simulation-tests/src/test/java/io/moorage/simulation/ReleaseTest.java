@@ -428,6 +428,8 @@ class ReleaseTest {
 
         assertThat(phase(shop.await("shop", second))).startsWith("SUCCEEDED");
         assertThat(shop.running()).containsExactly("web2", "web2");
+        shop.act("shop", "rollback", "{}");
+        assertThat(shop.running()).containsExactly("web1", "web1");
     }
 
     @Test
@@ -462,6 +464,72 @@ class ReleaseTest {
 
         assertThat(shop.running()).containsExactly("a2", "b1", "web2");
         assertThat(cluster.get(APPLICATIONS + "/shop").status()).isEqualTo(404);
+    }
+
+    @Test
+    void shouldRestoreAndNotRemoveAWorkloadThatAFailedReleaseHasTaken() {
+        release("", service("worker", "worker"));
+        cluster.put(WORKLOADS + "service", service("web", "web1").replace('\'', '"'));
+        cluster.put(WORKLOADS + "service", service("late", "late1").replace('\'', '"'));
+        shop.pass(Duration.ofSeconds(20));
+
+        var failed = shop.run(
+                "shop",
+                "",
+                service("web", "web2"),
+                service("worker", "crash", "'after': ['web']"),
+                service("late", "late2", "'after': ['worker']"));
+
+        assertThat(phase(failed)).startsWith("ROLLED_BACK");
+        assertThat(shop.running()).containsExactly("late1", "web1", "worker");
+        assertThat(shop.stored("service", "late").has("source")).isFalse();
+    }
+
+    @Test
+    void shouldRollBackTheOthersWhenOneDefinitionIsRefusedByNow() {
+        cluster.actAs(Requester.UNRESTRICTED);
+        var route = "'port': 8080, 'routes': ['a.example.org']";
+        release("", service("web", "web1", route), service("worker", "worker1"));
+        var second = shop.submit(
+                "shop",
+                "",
+                service("web", "web2"),
+                service("worker", "worker2"),
+                service("last", "last", "'after': ['slow']"),
+                job("slow", "slow", "'after': ['web', 'worker']"));
+        shop.until(() -> shop.running().contains("slow"));
+        assertThat(cluster.put(
+                                WORKLOADS + "service",
+                                service("other", "other", route).replace('\'', '"'))
+                        .status())
+                .isEqualTo(201);
+
+        cluster.tasks().stream().filter(task -> task.command().equals("slow")).forEach(task -> cluster.exit(task, 1));
+
+        assertThat(phase(shop.await("shop", second)))
+                .startsWith("FAILED")
+                .contains("is incomplete", "'service:web' cannot return");
+        assertThat(shop.running()).containsExactly("other", "web2", "worker1");
+    }
+
+    @Test
+    void shouldKeepAnEnvironmentAwayFromWhatOnlyLooksLikeItsOwn() {
+        cluster.actAs(Requester.UNRESTRICTED);
+        cluster.put(WORKLOADS + "service", service("web-api", "live").replace('\'', '"'));
+        assertThat(shop.submit("shop/api", "'takeOver': true", service("web", "copy"))
+                        .body())
+                .contains("already exists");
+        assertThat(shop.submit("shop/api", "", service("a", "a", "'volumes': {'data': {'host': '/srv/api'}}"))
+                        .body())
+                .contains("other environments use too");
+
+        shop.run(
+                "shop/api",
+                "'variables': {'HOST': 'x-api.example.org'}",
+                service("a", "a", "'port': 80, 'routes': ['api.example.org', '${var.HOST}']"));
+
+        assertThat(shop.stored("service", "a-api").path("routes").findValuesAsText("host"))
+                .containsExactly("api.api.example.org", "x-api.example.org");
     }
 
     @Test

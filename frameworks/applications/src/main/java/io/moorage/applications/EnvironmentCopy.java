@@ -4,17 +4,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Environment;
 import io.moorage.workload.route.PublicAddresses;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Moves a part into an environment. Its role then separates its volumes, secrets, names and network. */
 final class EnvironmentCopy {
     private EnvironmentCopy() {}
 
-    /** @param role that of the environment's application */
-    static Part of(Part part, Environment environment, Role role) {
-        requireOwnData(part, environment);
+    /**
+     * Returns the copy.
+     *
+     * @param template the part before its variables were filled in
+     * @param role that of the environment's application
+     */
+    static Part of(Part part, JsonNode template, Environment environment, Role role) {
+        var written = template.toString().toLowerCase(Locale.ROOT);
+        requireOwnData(part, written, environment);
         var definition = PublicAddresses.relocated(
-                part.definition(), host -> mentions(host, environment) ? host : prefixed(host, environment));
+                part.definition(), host -> isOwn(host, written, environment) ? host : prefixed(host, environment));
         var named = definition.path("role");
         try {
             definition.put("role", (named.isTextual() ? environment.role(new Role(named.asText())) : role).value());
@@ -29,25 +36,21 @@ final class EnvironmentCopy {
         return host.startsWith("*.") ? "*." + environment.name() + host.substring(1) : environment.name() + "." + host;
     }
 
-    /** A host name keeps its last two labels out of the comparison, so that an environment named 'shop' cannot take shop.org. */
-    private static boolean mentions(String host, Environment environment) {
-        return hasWord(host.replaceFirst("(^|\\.)[^.]*\\.[^.]*$", ""), environment)
-                && !hasWord(environment.application(), environment);
-    }
-
-    private static boolean hasWord(String text, Environment environment) {
-        return Pattern.compile("(?<![a-z0-9])" + environment.name() + "(?![a-z0-9])")
-                .matcher(text)
-                .find();
+    /** What the files have word for word is production's, even if it has the environment's name in it. */
+    private static boolean isOwn(String text, String written, Environment environment) {
+        return !written.contains(text.toLowerCase(Locale.ROOT))
+                && Pattern.compile("(?<![a-z0-9])" + environment.name() + "(?![a-z0-9])")
+                        .matcher(text)
+                        .find();
     }
 
     /** A directory of the agents is outside every role, so both copies would write to the same one. */
-    private static void requireOwnData(Part part, Environment environment) {
+    private static void requireOwnData(Part part, String written, Environment environment) {
         part.definition().findValues("volumes").stream()
                 .flatMap(JsonNode::valueStream)
                 .filter(volume -> !volume.path("readOnly").asBoolean())
                 .map(volume -> volume.path("host").asText())
-                .filter(path -> path.startsWith("/") && !hasWord(path, environment))
+                .filter(path -> path.startsWith("/") && !isOwn(path, written, environment))
                 .findFirst()
                 .ifPresent(path -> {
                     throw new InvalidReleaseException(

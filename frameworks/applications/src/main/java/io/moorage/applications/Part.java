@@ -33,6 +33,9 @@ record Part(
         String directory,
         List<String> images) {
 
+    /** The index of a workload that a release takes from another owner, or from none. */
+    static final int TAKEN = -1;
+
     /** Returns a part that waits for nothing. */
     static Part of(int index, ObjectNode definition) {
         var own = JsonText.object().<ObjectNode>setAll(definition);

@@ -49,7 +49,7 @@ final class PartReader {
         var linked = reader.all.stream().map(reader::link).toList();
         var parts = reader.environment
                 .map(own -> linked.stream()
-                        .map(part -> EnvironmentCopy.of(part, own, role))
+                        .map(part -> EnvironmentCopy.of(part, definitions.get(part.index()), own, role))
                         .toList())
                 .orElse(linked);
         requireDistinctAddresses(parts);

@@ -50,11 +50,6 @@ final class Preparations {
         return copy;
     }
 
-    /** Returns whether a result of {@link #pinned} has no placeholder. */
-    static boolean isComplete(ObjectNode pinned) {
-        return results(pinned).noneMatch(value -> value.endsWith(PreparedTasks.PLACEHOLDER));
-    }
-
     /**
      * Declares the jobs and requests that the missing pins need. Repeat it with the returned pins while the state is {@code RUNNING}.
      *
@@ -79,11 +74,10 @@ final class Preparations {
             }
             var jobs = new PreparationJobs(context, token, first.role(), key, pins);
             try {
-                known.or(() -> first.input().prepare(jobs))
-                        .ifPresentOrElse(pin -> next.put(key, pin), () -> {
-                            next.putAll(jobs.notes());
-                            active.add(jobs.activity());
-                        });
+                known.or(() -> first.input().prepare(jobs)).ifPresentOrElse(pin -> next.put(key, pin), () -> {
+                    next.putAll(jobs.notes());
+                    active.add(jobs.activity());
+                });
             } catch (PreparationJobs.FailedException failed) {
                 pins.forEach(next::putIfAbsent);
                 return new Progress(next, State.FAILED, String.valueOf(failed.getMessage()), failed.job());

@@ -21,6 +21,7 @@ record Records(Map<String, JsonNode> all) {
     private static final int BYTES_MAX = 4 << 20;
 
     private static final String BEFORE = "before";
+    private static final String TAKEN = "taken";
     private static final String NEEDS = "needs";
 
     /** Returns what the request for a release had: {@code parts}, {@code variables}, {@code commit} and {@code resolved}. */
@@ -82,6 +83,15 @@ record Records(Map<String, JsonNode> all) {
 
     void putBefore(List<Part> parts) {
         all.put(BEFORE, write(parts));
+    }
+
+    /** Returns the workloads of others that the newest release has found among its parts, until it begins to update. */
+    List<Part> taken() {
+        return read(get(TAKEN));
+    }
+
+    void putTaken(List<Part> parts) {
+        all.put(TAKEN, write(parts));
     }
 
     void removeBefore() {

@@ -1,10 +1,15 @@
 package io.moorage.applications;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.mount.VolumeUses;
 import io.moorage.workload.operator.Child;
 import io.moorage.workload.operator.Context;
+import io.moorage.workload.operator.Outcome;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Takes one step of the newest release. Each phase declares all children, and each step is stored before the next one. */
@@ -149,8 +154,25 @@ final class ReleaseRun {
                     .forEach(use -> use.names().forEach(facts.withArrayProperty("volumes")::add));
         });
         records.putParts(number, proposal.parts());
+        records.putTaken(status.current() == 0 ? List.of() : taken(outcomes));
         records.putFact(number, "checked", checked);
         return next(Release.Phase.PREPARING);
+    }
+
+    /** Returns the existing workloads that become parts, as they are now. A rollback must restore them, and not remove them. */
+    private List<Part> taken(Map<Part, Optional<Outcome>> checks) {
+        return checks.entrySet().stream()
+                .filter(check -> context.find(check.getKey().name())
+                        .filter(Changes::isPart)
+                        .isEmpty())
+                .flatMap(check ->
+                        check.getValue().flatMap(outcome -> Api.json(outcome).optional("before")).stream())
+                .map(ObjectNode.class::cast)
+                .map(complete -> BundledFields.find(complete.path("kind").asText())
+                        .map(table -> table.shorten(complete))
+                        .orElse(complete))
+                .map(definition -> Part.of(Part.TAKEN, definition))
+                .toList();
     }
 
     private Release prepare() {
@@ -190,12 +212,17 @@ final class ReleaseRun {
     private Release beginUpdate(List<Part> parts) {
         records.putParts(number, parts);
         var needs = Changes.needs(Proposal.toSubmit(request, parts), context);
-        if (records.before().isEmpty()) {
-            records.putBefore(Changes.running(context).stream()
-                    .filter(part ->
-                            context.find(part.name()).filter(Changes::isPart).isPresent())
-                    .toList());
-        }
+        var before = new LinkedHashMap<String, Part>();
+        records.before()
+                .orElseGet(() -> Changes.running(context).stream()
+                        .filter(part -> context.find(part.name())
+                                .filter(Changes::isPart)
+                                .isPresent())
+                        .toList())
+                .forEach(part -> before.put(part.name(), part));
+        records.taken().forEach(part -> before.putIfAbsent(part.name(), part));
+        records.putBefore(List.copyOf(before.values()));
+        records.putTaken(List.of());
         records.putNeeds(needs);
         return next(Release.Phase.UPDATING);
     }

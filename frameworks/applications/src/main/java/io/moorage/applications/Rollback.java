@@ -2,7 +2,12 @@ package io.moorage.applications;
 
 import io.moorage.workload.operator.Child;
 import io.moorage.workload.operator.Context;
+import io.moorage.workload.operator.Outcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -65,55 +70,72 @@ record Rollback(Application request, Status status, Release release, Context con
         var directories =
                 records.parts(status.current()).stream().collect(Collectors.toMap(Part::name, Part::directory));
         var parts = records.before().orElse(List.of()).stream()
-                .filter(part -> !part.isJob())
+                .filter(part -> !part.isJob()
+                        && (part.index() != Part.TAKEN
+                                || context.find(part.name()).isPresent()))
                 .map(part -> part.withDirectory(directories.getOrDefault(part.name(), "")))
                 .toList();
+        var names = parts.stream().map(Part::name).collect(Collectors.toSet());
         // A submission that was under way at the failure can still arrive, so this is not decided once.
         var needs = parts.stream()
-                .filter(part -> context.find(part.name()).filter(child -> isUntouched(part, child, token)).isEmpty())
-                .collect(Collectors.toMap(Part::name, part -> Changes.Need.CHANGE));
+                .filter(part -> context.find(part.name())
+                        .filter(child -> isUntouched(part, child, token))
+                        .isEmpty())
+                .collect(Collectors.toMap(Part::name, part -> Changes.Need.CHANGE, (one, other) -> one, HashMap::new));
         var pending = needs.keySet().stream()
                 .filter(name -> context.find(name)
                         .filter(child -> child.token().equals(token))
                         .isEmpty())
                 .collect(Collectors.toSet());
-        var names = parts.stream().map(Part::name).collect(Collectors.toSet());
-        var restoring = new Update(
-                context,
-                new Submissions(request, context, parts, handOvers(parts, pending, context)),
-                token,
-                needs,
-                List.of());
+        var submissions = new Submissions(request, context, parts, handOvers(parts, pending, context));
+        var checks = new LinkedHashMap<Part, Optional<Outcome>>();
+        parts.stream()
+                .filter(part -> pending.contains(part.name()))
+                .forEach(part -> checks.put(part, submissions.check(part, names)));
+        if (checks.containsValue(Optional.empty())) {
+            Changes.keep(context, child -> true);
+            return release;
+        }
+        // A definition that is refused now, as by a stricter policy, must not hold back the others.
+        var problems = new ArrayList<String>();
+        checks.forEach((part, outcome) -> outcome.filter(found -> !found.succeeded())
+                .ifPresent(refused -> {
+                    needs.remove(part.name());
+                    problems.add(Failure.sentence("'%s' cannot return: %s".formatted(part.name(), refused.error())));
+                }));
+        var restoring = new Update(context, submissions, token, needs, List.of());
         var progress = restoring.preview(parts).stream()
                 .filter(one -> needs.containsKey(one.part().name()))
                 .toList();
         if (progress.stream().anyMatch(one -> one.stage() != Update.Stage.DONE && one.stage() != Update.Stage.FAILED)) {
-            restoring.advance(parts);
+            Update.promoteCanaries(restoring.advance(parts), context);
             return release;
         }
-        // New services serve until the earlier ones are back. Jobs stay, with their logs.
+        progress.stream()
+                .filter(one -> one.stage() == Update.Stage.FAILED)
+                .forEach(one -> problems.add(one.failure().message()));
+        return end(names, problems);
+    }
+
+    /** New services serve until the earlier ones are back. Jobs stay, with their logs. */
+    private Release end(Set<String> restored, List<String> problems) {
         Predicate<Child> stays = child ->
-                names.contains(child.name()) || (Changes.isJob(child) && child.exists() && Changes.isPart(child));
+                restored.contains(child.name()) || (Changes.isJob(child) && child.exists() && Changes.isPart(child));
         Changes.keep(context, stays);
         if (!context.children().stream().allMatch(stays)) {
             return release;
         }
-        records.removeBefore();
-        return progress.stream()
-                .filter(one -> one.stage() == Update.Stage.FAILED)
-                .findFirst()
-                .map(one -> release.in(
-                        Release.Phase.FAILED,
-                        "%s All parts have the definitions of release %d again, but %s"
-                                .formatted(
-                                        release.message(),
-                                        status.current(),
-                                        one.failure().message()),
-                        context.now()))
-                .orElseGet(() -> release.in(
+        new Records(context.records()).removeBefore();
+        return problems.isEmpty()
+                ? release.in(
                         Release.Phase.ROLLED_BACK,
                         "%s All parts are back at release %d.".formatted(release.message(), status.current()),
-                        context.now()));
+                        context.now())
+                : release.in(
+                        Release.Phase.FAILED,
+                        "%s The return to release %d is incomplete. %s"
+                                .formatted(release.message(), status.current(), String.join(" ", problems)),
+                        context.now());
     }
 
     /** A part that no release has reached keeps the changes that people have made. */

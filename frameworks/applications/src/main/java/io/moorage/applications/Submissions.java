@@ -3,6 +3,7 @@ package io.moorage.applications;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.workload.mount.VolumeUses;
 import io.moorage.workload.operator.Child;
 import io.moorage.workload.operator.Context;
@@ -83,9 +84,13 @@ final class Submissions {
         parameters.put("replaces", handOvers.givers(part));
         parameters.put("image", part.images());
         parameters.put("retry", flag(retry));
-        parameters.put("shared", flag(request.shared()));
-        parameters.put("takeOver", flag(request.takeOver()));
-        parameters.put("takeOverFrom", List.of(request.formerSource().orElse("")));
+
+        // A workload that happens to have a copy's ID is not that copy, and would be removed with the environment.
+        if (Environment.ofId(context.id()).isEmpty()) {
+            parameters.put("shared", flag(request.shared()));
+            parameters.put("takeOver", flag(request.takeOver()));
+            parameters.put("takeOverFrom", List.of(request.formerSource().orElse("")));
+        }
         parameters.values().removeIf(List::isEmpty);
         return parameters;
     }

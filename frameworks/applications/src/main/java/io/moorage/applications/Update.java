@@ -41,6 +41,12 @@ final class Update {
     }
 
     record Progress(Part part, Stage stage, String message, Optional<Child> child) {
+        boolean awaitsPromotion() {
+            return stage == Stage.ON_HOLD
+                    && child.filter(found -> !found.report().path("paused").asBoolean())
+                            .isPresent();
+        }
+
         Failure failure() {
             var text = "'%s' failed: %s".formatted(part.name(), message);
             return child.map(found -> Failure.of(text, found))
@@ -110,6 +116,14 @@ final class Update {
         return true;
     }
 
+    /** A rollback has no canaries, but a kind cannot tell it from an update. */
+    static void promoteCanaries(List<Progress> all, Context context) {
+        all.stream()
+                .filter(Progress::awaitsPromotion)
+                .flatMap(one -> one.child().stream())
+                .forEach(child -> context.act(child, "promote", Map.of()));
+    }
+
     /** A job that has lost its schedule must not run on it again. */
     static Optional<String> replacedSchedule(Part part) {
         return Optional.of("cron:" + part.id()).filter(any -> part.kind().equals("batch"));
@@ -168,7 +182,8 @@ final class Update {
             return new Progress(part, Stage.IN_PROGRESS, "", found);
         } else if (!child.exists()) {
             return new Progress(part, Stage.FAILED, "it was removed during the release.", found);
-        } else if (needed && child.modified() && !isOnlyScaled(part, child)) {
+        } else if (needed
+                && ((child.modified() && !isOnlyScaled(part, child)) || (child.ready() && !part.runsImagesOf(child)))) {
             return new Progress(
                     part,
                     Stage.FAILED,

@@ -1,6 +1,5 @@
 package io.moorage.applications;
 
-import java.util.function.Predicate;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.ReportText;
 import io.moorage.workload.operator.Child;
@@ -9,6 +8,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,6 +55,9 @@ final class UpdatePhases {
             Changes.keep(context, child -> true);
         } else {
             all = update.advance(parts);
+        }
+        if (request.rollbackTo().isPresent()) {
+            Update.promoteCanaries(all, context);
         }
         var ran = all.stream()
                 .filter(one -> one.part().isJob()
@@ -103,11 +106,9 @@ final class UpdatePhases {
                                 first.part().name(),
                                 Failure.sentence(first.message()))
                         .strip();
-        var next = updated.waiting(
-                message,
-                first.stage() == Update.Stage.ON_HOLD,
-                blocked ? first.part().name() : "",
-                context.now());
+        boolean onHold = first.stage() == Update.Stage.ON_HOLD
+                && !(first.awaitsPromotion() && request.rollbackTo().isPresent());
+        var next = updated.waiting(message, onHold, blocked ? first.part().name() : "", context.now());
         if (blocked && hasLasted(next, BLOCKED_MAX)) {
             var cause = "it could not start for %d minutes. %s".formatted(BLOCKED_MAX.toMinutes(), first.message());
             return Rollback.begin(

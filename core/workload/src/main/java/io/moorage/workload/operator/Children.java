@@ -171,7 +171,9 @@ final class Children {
     /** Returns the child with the right to take it from another workload of this kind that shares it. */
     ChildRecord claiming(ChildRecord child) {
         return find(child.name())
-                .filter(other -> child.once().isPresent() && !other.owner().equals(child.owner()) && other.shared())
+                .filter(other -> child.parameters().containsKey(ChildMessage.TAKE_OVER_FROM)
+                        && !other.owner().equals(child.owner())
+                        && other.shared())
                 .map(other -> child.withParameter(
                         ChildMessage.TAKE_OVER_FROM, calls.owner(other.owner()).source()))
                 .orElse(child);
