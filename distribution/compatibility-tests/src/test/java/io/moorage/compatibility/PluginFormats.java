@@ -15,7 +15,12 @@ import java.util.Map;
 /** The state tables of the workload library, and the state of plugins that are not on the class path. */
 final class PluginFormats {
     private static final ClassLoader PLUGINS = new URLClassLoader(
-            new URL[] {classesOf("frameworks/engines"), classesOf("frameworks/pools"), classesOf("plugins/cni")},
+            new URL[] {
+                classesOf("frameworks/engines"),
+                classesOf("frameworks/pools"),
+                classesOf("frameworks/applications"),
+                classesOf("plugins/cni")
+            },
             PluginFormats.class.getClassLoader());
 
     private PluginFormats() {}
@@ -31,6 +36,7 @@ final class PluginFormats {
                 table("pools-machine", record("pools.fleet.Rental")),
                 table("pools-cost", record("pools.cost.CostLedger$Hour")),
                 table("pools-charged", record("pools.cost.CostLedger$Progress")),
+                table("application-status", record("applications.Status")),
                 plainJson("cni-namespace", record("plugin.cni.NetworkNamespace$State")));
     }
 
