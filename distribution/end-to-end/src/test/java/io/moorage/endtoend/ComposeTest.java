@@ -43,7 +43,7 @@ class ComposeTest {
             # With the vfs driver, only root can enter the directories that an archive omits.
             mkdir image
             tar -chf - --hard-dereference entrypoint.sh $programs $(ldd $programs | grep -o '[[:space:]]/[^ ]*' | sort -u) $perl \\
-                /etc/protocols ${bin%/*}/lib/{plpgsql,dict_snowball}.so /usr/share/postgresql/$(basename ${bin%/*}) /usr/share/zoneinfo/{Etc,UTC} |
+                /etc/{protocols,ld.so.cache} ${bin%/*}/lib/{plpgsql,dict_snowball}.so /usr/share/postgresql/$(basename ${bin%/*}) /usr/share/zoneinfo/{Etc,UTC} |
               tar -xf - -C image
             echo postgres:x:999:999::/:/bin/sh > image/etc/passwd
             tar -cf - -C image . |
