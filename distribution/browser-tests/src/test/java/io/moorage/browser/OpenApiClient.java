@@ -56,9 +56,13 @@ final class OpenApiClient implements AutoCloseable {
 
     /** Sends a request, and adds any differences from the document to {@link #violations}. */
     HttpResponse<String> check(String method, String target, String body) throws IOException, InterruptedException {
+        return check(method, target, body, send(method, target, body));
+    }
+
+    private HttpResponse<String> check(String method, String target, String body, HttpResponse<String> response)
+            throws IOException {
         var operation = operation(method, URI.create(target).getRawPath());
         var id = operation.get("operationId").asText();
-        var response = send(method, target, body);
         boolean success = response.statusCode() < 300;
         if (success) {
             succeeded.add(id);
@@ -73,6 +77,14 @@ final class OpenApiClient implements AutoCloseable {
         }
         validate(id + " " + response.statusCode(), documented, response.body());
         return response;
+    }
+
+    /** Like {@link #check}, with a tar archive as the body. */
+    HttpResponse<String> putArchive(String target, byte[] archive) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create(url + target))
+                .header("content-type", "application/x-tar")
+                .PUT(HttpRequest.BodyPublishers.ofByteArray(archive));
+        return check("PUT", target, "", http.send(request.build(), HttpResponse.BodyHandlers.ofString()));
     }
 
     HttpResponse<String> send(String method, String target, String body) throws IOException, InterruptedException {

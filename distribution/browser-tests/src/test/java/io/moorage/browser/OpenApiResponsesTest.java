@@ -37,7 +37,7 @@ class OpenApiResponsesTest {
 
     @BeforeAll
     static void start() throws Exception {
-        up = new LocalCluster("marathon-like", "chronos-like", "batch", "engines", "pools")
+        up = new LocalCluster("marathon-like", "chronos-like", "batch", "engines", "pools", "applications", "../plugins/directory-store")
                 .start("--prices", "cpus=0.5,currency=USD");
         api = new OpenApiClient(up);
         submitWork();
@@ -176,6 +176,9 @@ class OpenApiResponsesTest {
             api.get("/workloads/service/short?view=" + view);
         }
         api.call("DELETE", "/workloads/service/short", "");
+        var tar = new ProcessBuilder("tar", "-c", "pom.xml").start().getInputStream();
+        var packed = api.putArchive("/workloads/application/packed?dryRun=true", tar.readAllBytes());
+        assertThat(packed.statusCode()).as(packed.body()).isBetween(200, 201);
 
         assertThat(api.violations).isEmpty();
         for (var path : pluginPaths()) {

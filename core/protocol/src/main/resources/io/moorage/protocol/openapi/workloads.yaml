@@ -637,6 +637,9 @@ components:
           properties:
             changed: {type: boolean}
             repeats: {type: boolean, description: Present if `retry` has found failed work.}
+            submission: {type: integer, description: 'For an operator''s kind, the number of this request. An application''s release repeats it.'}
+            children: {type: array, items: {type: object, additionalProperties: true}, description: The dry runs of the children that differ.}
+            removed: {type: array, items: {type: string}, description: The parts that an application no longer defines.}
             warnings: {type: array, items: {type: string}}
             before: {$ref: '#/components/schemas/WorkloadDefinition'}
             after: {$ref: '#/components/schemas/WorkloadDefinition'}
