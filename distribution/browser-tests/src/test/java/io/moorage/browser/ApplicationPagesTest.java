@@ -120,7 +120,7 @@ class ApplicationPagesTest extends PageTest {
         assertThat(moor("logs", "application:shop", "--grep", "Traceback|migrated"))
                 .contains("| Traceback", "| migrated")
                 .doesNotContain("staging");
-        assertThat(moor("logs", "application:shop", "--previous")).containsPattern("web\\S+ \\| ");
+        assertThat(moor("logs", "application:shop", "--previous", "--all-streams")).containsPattern("web\\S+ \\| ");
         assertThat(moor("events", "application:shop"))
                 .contains("rolled back release 3", "'/web'")
                 .doesNotContain("staging");
