@@ -124,7 +124,7 @@ class ApplicationPagesTest extends PageTest {
         assertThat(moor("events", "application:shop"))
                 .contains("rolled back release 3", "'/web'")
                 .doesNotContain("staging");
-        assertThat(moor("top", "--workload", "application:shop")).contains("/web").doesNotContain("staging");
+        assertThat(moor("top", "--workload", "application:shop")).contains("web.").doesNotContain("staging");
         assertThat(moor("usage", "--workload", "application:shop")).contains("/web").doesNotContain("staging");
         assertThat(up.api().require("/moorage/v1/lists/problems").toString()).contains("Release 3 was rolled back");
     }
