@@ -24,7 +24,7 @@ class EnvironmentBoundaryTest {
             command: echo "[$MARATHON_APP_ID]" >index.html; exec busybox httpd -f -p $PORT
             """;
     private static final String TEMPLATE = """
-            files: {peers: {onChange: SIGCONT, text: "{{range /%s/db default}}at {{.host}}:{{.port}}{{else}}nobody{{end}}"}}
+            files: {peers: {onChange: SIGCONT, text: "{{range /app/db default}}at {{.host}}:{{.port}}{{else}}nobody{{end}}"}}
             """;
 
     @Test
@@ -34,7 +34,7 @@ class EnvironmentBoundaryTest {
             var shell = TestHost.clientOf(cluster, "shell");
             run(shell, "app/db", "*", PROCESS + "visibleTo: '*'");
             run(shell, "app/cache", "stateful", PROCESS);
-            run(shell, "app/web-staging", "env.app.staging", PROCESS + TEMPLATE.formatted("app"));
+            run(shell, "app/web-staging", "env.app.staging", PROCESS + TEMPLATE);
 
             assertThat(exec(shell, "app/web-staging", "cat /etc/hosts peers"))
                     .contains("web.app.moorage", "nobody")

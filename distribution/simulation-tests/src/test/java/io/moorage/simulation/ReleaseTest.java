@@ -127,9 +127,8 @@ class ReleaseTest {
         assertThat(phase(shop.run("shop", "", files("2", "fail", "worker")))).startsWith("ROLLED_BACK");
 
         assertAllAt("1");
-        assertThat(shop.started)
-                .doesNotContain("web2")
-                .filteredOn("fail2"::equals)
+        assertThat(shop.report("shop").path("state").asText()).isEqualTo("READY");
+ assertThat(shop.started).doesNotContain("web2").filteredOn("fail2"::equals)
                 .hasSize(2);
     }
 
@@ -259,6 +258,10 @@ class ReleaseTest {
         shop.until(() -> shop.running().contains("slow2"));
 
         release("'force': true", files("3"));
+        assertAllAt("3");
+        shop.submit("shop", "", files("4", "slow", "worker"));
+        shop.until(() -> shop.running().contains("slow4"));
+        shop.act("shop", "rollback&force=true", "{}");
 
         assertAllAt("3");
     }

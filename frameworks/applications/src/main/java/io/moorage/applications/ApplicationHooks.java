@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Environment;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.operator.OperatorHooks;
@@ -45,10 +45,8 @@ final class ApplicationHooks implements OperatorHooks {
 
     @Override
     public Optional<ObjectNode> submissionOf(String action, JsonNode arguments, StoredWorkload workload) {
-        return Optional.of(
-                action.equals("rollback")
-                        ? ReleaseHistory.rollback(workload, arguments)
-                        : ReleaseHistory.promotion(workload, arguments));
+        var request = action.equals("rollback") ? ReleaseHistory.rollback(workload, arguments) : ReleaseHistory.promotion(workload, arguments);
+ return Optional.of(request.put("force", arguments.path("force").asBoolean()));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.moorage.applications;
 
 import io.moorage.api.tenancy.Environment;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.RejectedException;

@@ -15,7 +15,7 @@ final class ApplicationReport {
 
     private ApplicationReport() {}
 
-    /** After a release that has succeeded, the state follows that of the parts. */
+    /** Between releases, the state follows that of the services. */
     static void setState(Status status, Context context) {
         status.newest().ifPresent(release -> {
             if (!release.phase().ended()) {
@@ -23,6 +23,9 @@ final class ApplicationReport {
             } else if (release.phase() == Release.Phase.FAILED
                     && (status.current() == 0 || status.current() == release.number())) {
                 context.state(Workload.State.FAILED, describe(release));
+            } else if (context.children().stream().allMatch(child -> child.ready() || Changes.isJob(child))) {
+                // A job that has failed in a release that was undone stays only for its log.
+                context.state(Workload.State.READY, "");
             }
         });
     }

@@ -6,7 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.tenancy.Environment;
 import io.moorage.workload.child.ChildMessage;
 import io.moorage.workload.format.FieldTable;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.route.PublicAddresses;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.Environment;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.RejectedException;

@@ -8,7 +8,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workdir.Git;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.workload.format.FieldTable;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import io.moorage.workload.json.Cursor;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -22,7 +22,7 @@ import io.moorage.cli.workload.local.JobOutputs;
 import io.moorage.cli.workload.local.PreparationJobs;
 import io.moorage.cli.workload.prepare.Preparations;
 import io.moorage.workload.child.Owner;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -272,9 +272,16 @@ final class ApplicationRun {
         return response;
     }
 
+    private static String remedy(Answer answer, String child) {
+        if (child.isEmpty() && answer.reason().contains("in use in another role")) {
+            return "The names of applications are unique in the cluster. Choose another with --source.";
+        }
+        return answer.reason().contains("It belongs to") ? "To move it to this application, pass --take-over." : "Fix the error above and retry.";
+    }
+
     private Answer check(Answer answer) {
         var child = answer.json().path("child").asText();
-        var remedy = "Fix the error above and retry.";
+        var remedy = remedy(answer, child);
         return parts.stream()
                 .filter(part -> part.key().equals(child)
                         || new PartResults.Part(part.definition(), part.definition().id())

@@ -126,7 +126,7 @@ public final class RunVerb extends AskingVerb {
     private Optional<String> archiveOf = Optional.empty();
 
     private Optional<Map<String, String>> values = Optional.empty();
-    private Runnable beforeSubmission = () -> {};
+    private Optional<Runnable> beforeSubmission = Optional.empty();
 
     public RunVerb(Surroundings surroundings) {
         super(surroundings);
@@ -273,7 +273,7 @@ public final class RunVerb extends AskingVerb {
             request.put("formerSource", project.source());
         }
         var application = application(request, definitions);
-        beforeSubmission = compose::storeSecrets;
+        beforeSubmission = compose.hasSecrets() ? Optional.of(compose::storeSecrets) : Optional.empty();
         return release(application, definitions, false, removed -> {});
     }
 
@@ -300,7 +300,8 @@ public final class RunVerb extends AskingVerb {
         }
         application.prepare(dryRun);
         boolean prunes = prune || (check && complete);
-        var plan = dryRun || prune ? Optional.of(application.plan()) : Optional.<PartResults>empty();
+        // A new value of a secret restarts services, so the master must accept the release first.
+ var plan = dryRun || prune || beforeSubmission.isPresent() ? Optional.of(application.plan()) : Optional.<PartResults>empty();
         plan.filter(any -> prunes)
                 .ifPresent(known -> beforePruning.accept(
                         known.removed().stream().map(PartResults::idOf).toList()));
@@ -326,7 +327,7 @@ public final class RunVerb extends AskingVerb {
 
     private void storeSecrets() {
         outage().bridge(() -> {
-            beforeSubmission.run();
+            beforeSubmission.ifPresent(Runnable::run);
             return true;
         });
     }

@@ -170,8 +170,8 @@ public record Decided(
         return withSecrets(secrets.plus(secret.id(), secret));
     }
 
-    Decided withRemovedSecret(SecretId id, int lastVersion) {
-        return copy(next -> next.removedSecrets = removedSecrets.with(id, lastVersion));
+    Decided with(RemovedSecrets changed) {
+        return copy(next -> next.removedSecrets = changed);
     }
 
     Decided withSecrets(PMap<SecretId, StoredSecret> others) {

@@ -142,7 +142,7 @@ public final class DecidedAppliers {
             case DurableChange.SecretKeyRotated rotated -> decided.with(rotated.key());
             case DurableChange.SecretRemoved removed ->
                 removed.lastVersion()
-                        .map(last -> decided.withRemovedSecret(removed.id(), last))
+                        .map(last -> decided.with(decided.removedSecrets().with(removed.id(), last)))
                         .orElse(decided)
                         .withSecrets(decided.secrets().minus(removed.id()));
         };

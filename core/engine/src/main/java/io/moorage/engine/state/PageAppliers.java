@@ -200,7 +200,7 @@ public final class PageAppliers {
                     new ClusterState(state.decided().with(stored.secret()), state.live());
                 case StatePage.RemovedSecret removed ->
                     new ClusterState(
-                            state.decided().withRemovedSecret(removed.id(), removed.lastVersion()), state.live());
+                            state.decided().with(state.decided().removedSecrets().with(removed.id(), removed.lastVersion())), state.live());
                 case StatePage.Rules stored -> new ClusterState(state.decided().with(stored.rules()), state.live());
                 case StatePage.SecretKey rotated ->
                     new ClusterState(state.decided().with(rotated.key()), state.live());

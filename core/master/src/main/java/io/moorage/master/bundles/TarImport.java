@@ -1,7 +1,6 @@
 package io.moorage.master.bundles;
 
 import io.moorage.api.bundle.BundleEntry;
-import io.moorage.api.bundle.BundleEntry.Type;
 import io.moorage.master.server.HttpException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -32,7 +31,7 @@ final class TarImport {
     private int entries;
     private int links;
 
-    private record Written(Type type, long position, long size) {}
+    private record Written(BundleEntry.Type type, long position, long size) {}
 
     TarImport(BundleWriter bundle, long bytesMax) {
         this.bundle = bundle;
@@ -87,7 +86,7 @@ final class TarImport {
             count(size);
             copy(tar, size, skipped -> {});
         } else {
-            begin((entry.getMode() & OWNER_EXECUTES) == 0 ? Type.FILE : Type.EXECUTABLE, path, size);
+            begin((entry.getMode() & OWNER_EXECUTES) == 0 ? BundleEntry.Type.FILE : BundleEntry.Type.EXECUTABLE, path, size);
             copy(tar, size, bundle::write);
         }
     }
@@ -111,8 +110,8 @@ final class TarImport {
     private void addDirectory(String path) {
         var known = written.get(key(path));
         if (known == null && !path.isEmpty()) {
-            begin(Type.DIRECTORY, path, 0);
-        } else if (known != null && known.type() != Type.DIRECTORY) {
+            begin(BundleEntry.Type.DIRECTORY, path, 0);
+        } else if (known != null && known.type() != BundleEntry.Type.DIRECTORY) {
             throw invalid(
                     "'%.200s' is a link or file, and also a directory".formatted(path), "Add only one of them");
         }
@@ -130,7 +129,7 @@ final class TarImport {
             throw tooLarge("has more than %d links".formatted(BundleEntry.LINKS_MAX));
         }
         var content = target.getBytes(StandardCharsets.UTF_8);
-        begin(Type.LINK, path, content.length);
+        begin(BundleEntry.Type.LINK, path, content.length);
         bundle.write(content);
     }
 
@@ -139,7 +138,7 @@ final class TarImport {
         var source = written.get(key(original));
         if (source != null && path.equals(original)) {
             count(0);
-        } else if (source == null || source.type() == Type.DIRECTORY || source.type() == Type.LINK) {
+        } else if (source == null || source.type() == BundleEntry.Type.DIRECTORY || source.type() == BundleEntry.Type.LINK) {
             throw invalid("the hard link '%.200s' leads to no earlier file in it".formatted(path), "Leave it out");
         } else {
             begin(source.type(), path, source.size());
@@ -147,7 +146,7 @@ final class TarImport {
         }
     }
 
-    private void begin(Type type, String path, long size) {
+    private void begin(BundleEntry.Type type, String path, long size) {
         var entry = new BundleEntry(type, path, size);
         if (written.containsKey(key(path))) {
             throw invalid("it has '%.200s' twice".formatted(path), "Create it again instead of appending to it");

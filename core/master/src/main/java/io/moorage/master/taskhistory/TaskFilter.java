@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param running whether to include tasks that have not ended
  * @param withSteps the kinds whose workloads include their steps
  * @param runsIn returns, for the kind of a workload, that of the workloads which are included as its runs, named {@code ID-TAG}
- * @param parts the workloads that the parameter {@code owner} selects
+ * @param parts an owner with its children
  */
 public record TaskFilter(
         Optional<String> workload,

@@ -39,7 +39,9 @@ record OperatorActions(OperatorState state, WorkloadKind kind) {
     /** Starts one of the operator's own actions. */
     Action.Result start(Change change, String action, JsonNode arguments) {
         var owner = owner(change);
-        var definition = state.kind().hooks().submissionOf(action, arguments, state.stored(change.turn(), change.id()));
+        var given = JsonText.object();
+ arguments.forEachEntry(given::set);
+ var definition = state.kind().hooks().submissionOf(action, given.put("force", change.force()), state.stored(change.turn(), change.id()));
         if (definition.isPresent()) {
             return submit(change, definition.get());
         }

@@ -46,7 +46,7 @@ public interface OperatorHooks {
 
     /**
      * Returns a definition of this kind that an action submits with its caller's rights, such as an earlier one for a rollback. The
-     * action then ends at once, and its output has the {@code id} and the number of the {@code submission}.
+     * action then ends at once, and its output has the {@code id} and the number of the {@code submission}. The arguments include {@code force}.
      */
     default Optional<ObjectNode> submissionOf(String action, JsonNode arguments, StoredWorkload workload) {
         return Optional.empty();

@@ -182,6 +182,16 @@ public record TaskOptions(
      * @since 0.6
      */
     public Optional<Owner> owner() {
-        return origin.flatMap(Origin::source).flatMap(Owner::ofSource);
+        return source().flatMap(Owner::ofSource);
+    }
+
+    /** Returns the field {@code source}. */
+    public Optional<String> source() {
+        return origin.flatMap(Origin::source);
+    }
+
+    /** Returns a copy with the {@code source} of other options, if both can have one. */
+    public TaskOptions withSourceOf(TaskOptions other) {
+        return origin.isPresent() && other.origin.isPresent() ? withOrigin(other.origin) : this;
     }
 }

@@ -18,7 +18,7 @@ public record ReleaseBenchmark(BenchCluster cluster, Report report, int count) {
 
     private static final String SERVICE = """
             {moorage: 1, kind: service, id: page, command: exec python3 serve.py, workdir: ../src, port: 8080, routes: [page.test],
-             stopTimeout: 1s, update: {%s}}
+             stopTimeout: 1s, update: {UPDATE}}
             """;
 
     private static final String CODE = """
@@ -27,7 +27,7 @@ public record ReleaseBenchmark(BenchCluster cluster, Report report, int count) {
 
             def page(request, respond):
                 respond("200 OK", [])
-                return [b"%s"]
+                return [b"TEXT"]
 
             make_server("0.0.0.0", int(os.environ["PORT"]), page).serve_forever()
             """;
@@ -60,9 +60,9 @@ public record ReleaseBenchmark(BenchCluster cluster, Report report, int count) {
 
     private long serve(String update, String text, int port) throws IOException, InterruptedException {
         var directory = Files.createDirectories(cluster.folder().resolve("small/deploy"));
-        Files.writeString(directory.resolve("page.yaml"), SERVICE.formatted(update));
+        Files.writeString(directory.resolve("page.yaml"), SERVICE.replace("UPDATE", update));
         Files.writeString(
-                Files.createDirectories(directory.resolveSibling("src")).resolve("serve.py"), CODE.formatted(text));
+                Files.createDirectories(directory.resolveSibling("src")).resolve("serve.py"), CODE.replace("TEXT", text));
         long from = System.nanoTime();
         var run = launch("run", "run", directory.toString(), "--source", "small");
         for (int polls = 0; !response(port).contains(text); polls++) {

@@ -108,8 +108,7 @@ final class AppAddresses {
     private static Optional<String> application(AppDefinition app) {
         return app.spec()
                 .options()
-                .origin()
-                .flatMap(Origin::source)
+                .source()
                 .map(source -> Owner.ofSource(source).map(Owner::id).orElse(source))
                 .filter(id -> id.length() <= ServiceAddresses.NAME_LENGTH_MAX);
     }

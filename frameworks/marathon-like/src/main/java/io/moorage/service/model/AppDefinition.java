@@ -102,16 +102,9 @@ public record AppDefinition(
                 id, spec, instances, networking, healthChecks, backoff, lifecycle, labels, roles, changed, options);
     }
 
-    /** Returns the field {@code source}, if the app is defined in the format {@code moorage: 1}. */
-    public Optional<Origin> origin() {
-        return spec.options().origin();
-    }
-
     /** Returns a copy with another definition's {@code source}, if both are in the format {@code moorage: 1}. */
     public AppDefinition withSourceOf(AppDefinition other) {
-        return origin().isPresent() && other.origin().isPresent()
-                ? withSpec(spec.withOptions(spec.options().withOrigin(other.origin())))
-                : this;
+        return withSpec(spec.withOptions(spec.options().withSourceOf(other.spec.options())));
     }
 
     /** Whether running instances of {@code other} must be replaced; a changed count, visibility or notification replaces none. */

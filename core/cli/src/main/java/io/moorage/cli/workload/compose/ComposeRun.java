@@ -118,7 +118,11 @@ public final class ComposeRun implements DefinitionFile.Translator {
                 .or(secret::role);
     }
 
-    /** Stores the secrets of the translated file, if any. A service restarts only if a value has changed. */
+    public boolean hasSecrets() {
+ return !secrets.isEmpty();
+ }
+
+ /** Stores the secrets of the translated file, if any. A service restarts only if a value has changed. */
     public void storeSecrets() {
         for (var secret : secrets) {
             var request = ApiRequest.of(SecretApi.SET_SECRET, secret.name());

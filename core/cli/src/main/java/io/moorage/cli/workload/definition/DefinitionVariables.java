@@ -3,7 +3,7 @@ package io.moorage.cli.workload.definition;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import java.util.stream.IntStream;
 
 /** Fills the {@link Variables} of a parsed file, and reports errors with their lines. */

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import io.moorage.codec.text.UserText;
-import io.moorage.workload.format.PlainScalar;
+import io.moorage.workload.variables.PlainScalar;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.workload.kind.Release;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -23,6 +25,12 @@ public abstract class DeploymentControlVerb extends ChangingVerb {
         @Option(names = "--to", paramLabel = "APPLICATION", description = "the application that gets the release")
         private Optional<String> to = Optional.empty();
 
+        @Option(names = "--var", paramLabel = "NAME=VALUE", description = "a variable of the target application; may be repeated")
+        private Map<String, String> variables = new TreeMap<>();
+
+        @Option(names = "--prune", description = "remove the target's workloads that the release does not define")
+        private boolean prune;
+
         public Promote(Surroundings surroundings) {
             super(surroundings, "promote");
         }
@@ -31,7 +39,8 @@ public abstract class DeploymentControlVerb extends ChangingVerb {
         JsonNode arguments() {
             var arguments = Json.object();
             to.ifPresent(target -> arguments.put("to", Release.applicationId(target)));
-            return arguments;
+            variables.forEach((name, value) -> arguments.withObjectProperty("variables").put(name, value));
+            return prune ? arguments.put("prune", true) : arguments;
         }
     }
 

@@ -5,7 +5,7 @@ import io.moorage.cli.client.UserFile;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.SubmissionOrder;
 import io.moorage.cli.workload.importers.DefinitionFile;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import io.moorage.workload.format.FieldTable;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

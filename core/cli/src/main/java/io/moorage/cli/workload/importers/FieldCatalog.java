@@ -9,7 +9,7 @@ import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.NativeSyntax;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserText;
-import io.moorage.workload.format.PlainScalar;
+import io.moorage.workload.variables.PlainScalar;
 import io.moorage.workload.format.Spelling;
 import java.io.IOException;
 import java.io.UncheckedIOException;

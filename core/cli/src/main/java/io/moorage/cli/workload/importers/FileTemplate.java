@@ -8,7 +8,7 @@ import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.YamlWriter;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.workload.importers.DefinitionFile;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

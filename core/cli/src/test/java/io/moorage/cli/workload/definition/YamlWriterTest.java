@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.importers.FileTemplate;
 import io.moorage.codec.text.SourceMap;
-import io.moorage.workload.format.Variables;
+import io.moorage.workload.variables.Variables;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;

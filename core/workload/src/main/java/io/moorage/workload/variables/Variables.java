@@ -1,5 +1,7 @@
-package io.moorage.workload.format;
+package io.moorage.workload.variables;
 
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Spelling;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

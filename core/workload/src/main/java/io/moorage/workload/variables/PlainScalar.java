@@ -1,4 +1,4 @@
-package io.moorage.workload.format;
+package io.moorage.workload.variables;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;

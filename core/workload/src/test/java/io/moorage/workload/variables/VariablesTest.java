@@ -1,4 +1,4 @@
-package io.moorage.workload.format;
+package io.moorage.workload.variables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

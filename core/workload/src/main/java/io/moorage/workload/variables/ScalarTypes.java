@@ -1,5 +1,7 @@
-package io.moorage.workload.format;
+package io.moorage.workload.variables;
 
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.JsonSchema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -11,7 +13,7 @@ import io.moorage.workload.spec.TaskFields;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.HashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,20 +27,24 @@ import java.util.stream.Stream;
 public final class ScalarTypes {
     private static final Pattern EXACT_NUMBER =
             Pattern.compile("0|-?[1-9]\\d{0,8}|(0|-?[1-9]\\d{0,5})\\.\\d{0,2}[1-9]");
-    private static final Map<String, JsonNode> SCHEMAS = new ConcurrentHashMap<>();
+    
+    /** By bundled kind. Two threads may compute the same entry. */
+    private static volatile Map<String, JsonNode> cache = Map.of();
 
     private ScalarTypes() {}
 
     /** Changes the definition in place. Of a plugin's kind, only the task fields are known here. */
     public static void apply(ObjectNode definition) {
-        convert(
-                definition,
-                List.of(SCHEMAS.computeIfAbsent(definition.path("kind").asText(), ScalarTypes::schema)));
+        convert(definition, List.of(schema(definition.path("kind").asText())));
     }
 
     private static JsonNode schema(String kind) {
-        var table = BundledFields.find(kind).orElseGet(() -> new FieldTable(kind, TaskFields.ALL));
-        return JsonSchema.of(List.of(table)).at("/allOf/0/then");
+        var bundled = BundledFields.find(kind);
+        var key = bundled.isPresent() ? kind : "other";
+        var known = new HashMap<>(cache);
+        var schema = known.computeIfAbsent(key, any -> JsonSchema.of(List.of(bundled.orElseGet(() -> new FieldTable(key, TaskFields.ALL)))).at("/allOf/0/then"));
+        cache = known;
+        return schema;
     }
 
     private static JsonNode convert(JsonNode value, List<JsonNode> schemas) {
