@@ -36,7 +36,14 @@ public record TaskSettings(
 
     public static TaskSettings of(ImageSettings image, boolean confined) {
         return new TaskSettings(
-                image, Optional.empty(), Optional.empty(), false, Optional.empty(), confined, Optional.empty(), List.of());
+                image,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                confined,
+                Optional.empty(),
+                List.of());
     }
 
     /** Returns the field of a task, or {@link #NONE}. Agents use {@code ContainerConfig.settings} instead. */
@@ -45,21 +52,44 @@ public record TaskSettings(
     }
 
     public TaskSettings withImage(ImageSettings other) {
-        return new TaskSettings(other, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort, generatedSecrets);
+        return new TaskSettings(
+                other,
+                imageResolution,
+                keptData,
+                killsLeftovers,
+                shutdownGrace,
+                confined,
+                routedPort,
+                generatedSecrets);
     }
 
     public TaskSettings withImageResolution(ImageResolution other) {
         return new TaskSettings(
-                image, Optional.of(other), keptData, killsLeftovers, shutdownGrace, confined, routedPort, generatedSecrets);
+                image,
+                Optional.of(other),
+                keptData,
+                killsLeftovers,
+                shutdownGrace,
+                confined,
+                routedPort,
+                generatedSecrets);
     }
 
     public TaskSettings withKeptData(KeptDataRequest other) {
         return new TaskSettings(
-                image, imageResolution, Optional.of(other), killsLeftovers, shutdownGrace, confined, routedPort, generatedSecrets);
+                image,
+                imageResolution,
+                Optional.of(other),
+                killsLeftovers,
+                shutdownGrace,
+                confined,
+                routedPort,
+                generatedSecrets);
     }
 
     public TaskSettings withRoutedPort(Optional<Integer> port) {
-        return new TaskSettings(image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, port, generatedSecrets);
+        return new TaskSettings(
+                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, port, generatedSecrets);
     }
 
     /** Returns a copy with another {@link #killsLeftovers} and {@link #shutdownGrace}. */

@@ -143,7 +143,8 @@ class ApiCallsTest {
                         return;
                     }
                     if (event instanceof IoEvent.HttpResponded(var id, var response)) {
-                        results.put(id, response.status() + " " + response.body().toUtf8());
+                        results.put(
+                                id, response.status() + " " + response.body().toUtf8());
                     }
                     unanswered.countDown();
                 }

@@ -110,8 +110,12 @@ class ChildOwnershipTest {
 
             for (var route : List.of("history/tasks?", "logs?pattern=x&", "usage/report?", "lists/changes?")) {
                 var path = "/moorage/v1/" + route + "owner=";
-                assertThat(master.get(path + "bundled:shop").statusCode()).as(route).isEqualTo(200);
-                assertThat(master.get(path + "bundled:none").statusCode()).as(route).isEqualTo(404);
+                assertThat(master.get(path + "bundled:shop").statusCode())
+                        .as(route)
+                        .isEqualTo(200);
+                assertThat(master.get(path + "bundled:none").statusCode())
+                        .as(route)
+                        .isEqualTo(404);
                 assertThat(master.get(path + "shop").statusCode()).as(route).isEqualTo(400);
             }
         }

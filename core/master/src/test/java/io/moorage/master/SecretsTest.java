@@ -63,8 +63,11 @@ class SecretsTest {
             expect(403, red, "DELETE", "/theirs?role=blue", "");
             expect(403, red, "DELETE", "/absent?role=blue", "");
             assertThat(red.json(VERSIONS + "/db/pw").getInteger("version")).isEqualTo(1);
-            assertThat(red.ask("GET", VERSIONS + "/theirs?role=blue", "").statusCode()).isEqualTo(404);
-            assertThat(red.ask("POST", VERSIONS + "/theirs?role=blue", "{\"to\":1}").statusCode()).isEqualTo(404);
+            assertThat(red.ask("GET", VERSIONS + "/theirs?role=blue", "").statusCode())
+                    .isEqualTo(404);
+            assertThat(red.ask("POST", VERSIONS + "/theirs?role=blue", "{\"to\":1}")
+                            .statusCode())
+                    .isEqualTo(404);
             for (var path : List.of("/", "/a@1", "/a%20b", "/.a", "/a?role=-")) {
                 expect(400, red, "PUT", path, BODY);
             }
@@ -344,14 +347,17 @@ class SecretsTest {
             var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
             var caller = Asker.nobody(master);
 
-            assertThat(caller.ask("POST", VERSIONS + "/db", "{\"to\":1}").statusCode()).isEqualTo(200);
+            assertThat(caller.ask("POST", VERSIONS + "/db", "{\"to\":1}").statusCode())
+                    .isEqualTo(200);
 
             assertThat(resolve(agent, task, reference).values()).containsExactly(Blob.utf8("one"));
             assertThat(caller.json(VERSIONS + "/db").getJsonArray("versions"))
                     .extracting(version -> ((JsonObject) version).getInteger("version"))
                     .containsExactly(3, 2, 1);
-            assertThat(caller.ask("POST", VERSIONS + "/db", "{\"to\":9}").statusCode()).isEqualTo(409);
-            assertThat(caller.ask("POST", VERSIONS + "/other", "{\"to\":1}").statusCode()).isEqualTo(404);
+            assertThat(caller.ask("POST", VERSIONS + "/db", "{\"to\":9}").statusCode())
+                    .isEqualTo(409);
+            assertThat(caller.ask("POST", VERSIONS + "/other", "{\"to\":1}").statusCode())
+                    .isEqualTo(404);
         }
     }
 

@@ -37,7 +37,9 @@ class SecretVersionsEndToEndTest {
         assertThat(moor.succeed("secret", "rollback", name, "--to", "1")).contains("receive version 4");
 
         assertThat(moor.succeed("secret", "list")).containsPattern(name + " +\\* +4 ");
-        assertThat(moor.succeed("secret", "history", name).lines().map(line -> line.strip().split(" ", 2)[0]))
+        assertThat(moor.succeed("secret", "history", name)
+                        .lines()
+                        .map(line -> line.strip().split(" ", 2)[0]))
                 .containsExactly("VERSION", "4", "3", "2", "1");
         var out = start("pinned", """
                 kind: job
@@ -135,7 +137,9 @@ class SecretVersionsEndToEndTest {
                 own.kill();
                 own.startAgain();
                 Terminal.at(own).succeed("scale", "db", Integer.toString(instances));
-                own.await("the instance has started", () -> Files.readAllLines(out).size() == instances);
+                own.await(
+                        "the instance has started",
+                        () -> Files.readAllLines(out).size() == instances);
             }
 
             assertThat(Files.readAllLines(out).stream().distinct())
@@ -147,7 +151,8 @@ class SecretVersionsEndToEndTest {
     /** Returns the file that the definition calls OUT. */
     private Path start(String id, String fields) throws IOException {
         var out = Files.createFile(cluster.home().resolve(SHARED.id(id) + ".out"));
-        var definition = "moorage: 1\nid: %s\nmem: 32MiB\n%s".formatted(SHARED.id(id), fields.replace("OUT", out.toString()));
+        var definition =
+                "moorage: 1\nid: %s\nmem: 32MiB\n%s".formatted(SHARED.id(id), fields.replace("OUT", out.toString()));
         var file = Files.writeString(cluster.home().resolve(SHARED.id(id) + ".yaml"), definition);
         moor.succeed("run", "--detach", file.toString());
         return out;

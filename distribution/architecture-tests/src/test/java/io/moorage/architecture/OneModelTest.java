@@ -48,10 +48,7 @@ class OneModelTest {
         var question = Pattern.compile(
                 QUESTION + "|\\b(OlderKind|OlderRejections)\\b|notation\\(\\)\\s*(==|!=|instanceof|\\.equals)");
 
-        assertThat(find(
-                        "core/cli",
-                        question,
-                        Pattern.compile("(importers|convert)/.*|SkippedFiles")))
+        assertThat(find("core/cli", question, Pattern.compile("(importers|convert)/.*|SkippedFiles")))
                 .as("Add a trait or link to Definition, and let each reader set it.")
                 .isEmpty();
     }

@@ -43,7 +43,8 @@ class ApplicationPagesTest extends PageTest {
         });
         webhook.start();
         var policy = Files.writeString(directory.resolve("policy.json"), """
-                {"notify": {"*": ["http://127.0.0.1:%d"]}}""".formatted(webhook.getAddress().getPort()));
+                {"notify": {"*": ["http://127.0.0.1:%d"]}}""".formatted(
+                        webhook.getAddress().getPort()));
         startWithAllPlugins(List.of("--launch-policy", policy.toString()));
     }
 
@@ -120,12 +121,17 @@ class ApplicationPagesTest extends PageTest {
         assertThat(moor("logs", "application:shop", "--grep", "Traceback|migrated"))
                 .contains("| Traceback", "| migrated")
                 .doesNotContain("staging");
-        assertThat(moor("logs", "application:shop", "--previous", "--all-streams")).containsPattern("web\\S+ \\| ");
+        assertThat(moor("logs", "application:shop", "--previous", "--all-streams"))
+                .containsPattern("web\\S+ \\| ");
         assertThat(moor("events", "application:shop"))
                 .contains("rolled back release 3", "'/web'")
                 .doesNotContain("staging");
-        assertThat(moor("top", "--workload", "application:shop")).contains("web.").doesNotContain("staging");
-        assertThat(moor("usage", "--workload", "application:shop")).contains("/web").doesNotContain("staging");
+        assertThat(moor("top", "--workload", "application:shop"))
+                .contains("web.")
+                .doesNotContain("staging");
+        assertThat(moor("usage", "--workload", "application:shop"))
+                .contains("/web")
+                .doesNotContain("staging");
         assertThat(up.api().require("/moorage/v1/lists/problems").toString()).contains("Release 3 was rolled back");
     }
 
@@ -174,16 +180,19 @@ class ApplicationPagesTest extends PageTest {
                    "volumes": {"files": {"name": "files", "size": "16MiB"}}},
                   {"moorage": 1, "kind": "job", "id": "nightly", "schedule": "0 3 1 1 *", "command": "true", "mem": "16MiB"},
                   {"moorage": 1, "kind": "service", "id": "web", "command": "%s", "cpus": 0.01, "mem": "16MiB"}]}
-                """.formatted(id, MARKUP.substring(0, MARKUP.indexOf("<script")), id.contains("/") ? "" : notify, command));
+                """.formatted(
+                        id, MARKUP.substring(0, MARKUP.indexOf("<script")), id.contains("/") ? "" : notify, command));
         awaitEnd(id, number);
     }
 
     private static JsonNode awaitEnd(String id, int number) {
-        return up.awaitPresent("release %d of %s has ended".formatted(number, id), () -> up.api()
-                .get(ROUTE + "/" + id)
-                .at("/status/releases")
-                .valueStream()
-                .filter(release -> release.path("number").asInt() == number && release.hasNonNull("endedAt"))
-                .findFirst());
+        return up.awaitPresent(
+                "release %d of %s has ended".formatted(number, id),
+                () -> up.api()
+                        .get(ROUTE + "/" + id)
+                        .at("/status/releases")
+                        .valueStream()
+                        .filter(release -> release.path("number").asInt() == number && release.hasNonNull("endedAt"))
+                        .findFirst());
     }
 }

@@ -37,7 +37,14 @@ class OpenApiResponsesTest {
 
     @BeforeAll
     static void start() throws Exception {
-        up = new LocalCluster("marathon-like", "chronos-like", "batch", "engines", "pools", "applications", "../plugins/directory-store")
+        up = new LocalCluster(
+                        "marathon-like",
+                        "chronos-like",
+                        "batch",
+                        "engines",
+                        "pools",
+                        "applications",
+                        "../plugins/directory-store")
                 .start("--prices", "cpus=0.5,currency=USD");
         api = new OpenApiClient(up);
         submitWork();

@@ -161,7 +161,8 @@ class DataDirectoryTest {
         var state = state(release);
 
         assertThat(state.registry().decided().secrets().values())
-                .allMatch(secret -> secret.newest().number() == 1 && secret.earlier().isEmpty())
+                .allMatch(secret ->
+                        secret.newest().number() == 1 && secret.earlier().isEmpty())
                 .map(secret -> SecretValues.decrypt(secret, state.home().resolve("master")))
                 .containsExactly("hunter2");
     }

@@ -46,14 +46,18 @@ class DeployArchiveTest {
         hosts = new CabledHosts("standby");
         TestHost.install(directory);
         Installations.link(directory.resolve("linked"));
-        var root = hosts.shell("root", "master", CabledHosts.MASTER, directory).with("MOOR_MASTER", "https://" + LEADER);
+        var root =
+                hosts.shell("root", "master", CabledHosts.MASTER, directory).with("MOOR_MASTER", "https://" + LEADER);
         var standby = hosts.shell("standby", "standby", CabledHosts.address(0), directory);
         // The agent is installed where no task's user can enter, as in root's home.
         root.output("chmod 700 .; cp -rL ../linked own; moor cluster init; moor cluster authority >../authority.pem");
         var secret = " --cluster-secret ../root/.moor/cluster.secret";
         servers.add(root.start("master", "moor master --http " + LEADER + secret));
         servers.add(root.start(
-                "agent", "own/moor agent --runtime process --resources 'cpus:4;mem:4096' --master %s --ip %s".formatted(LEADER, root.address()) + secret));
+                "agent",
+                "own/moor agent --runtime process --resources 'cpus:4;mem:4096' --master %s --ip %s"
+                                .formatted(LEADER, root.address())
+                        + secret));
         servers.add(standby.start("master", "moor master --http %s --join %s".formatted(STANDBY, LEADER) + secret));
         root.await("cat master.log", "listening");
         standby.await("cat master.log", "listening");
@@ -85,9 +89,7 @@ class DeployArchiveTest {
     void shouldGiveATaskWithATokenTheAgentsCommandLine() {
         assertThat(team.output("""
                         echo '{moorage: 1, kind: job, id: own, token: read, command: "id -u; $MOORAGE_CLI ps"}' >own.yaml
-                        moor run own.yaml >/dev/null; moor logs own"""))
-                .contains("own")
-                .doesNotStartWith("0\n");
+                        moor run own.yaml >/dev/null; moor logs own""")).contains("own").doesNotStartWith("0\n");
     }
 
     @Test
@@ -117,8 +119,7 @@ class DeployArchiveTest {
     void shouldDeployWithCurlAndReportAMistakeWithItsLine() {
         assertThat(team.output(FUNCTIONS + """
                         project shop 32MiB; tar -czf shop.tar.gz -C shop .
-                        put 'shop?path=deploy&prune=true&variables.TAG=1.4;$(id)' shop.tar.gz"""))
-                .endsWith("201");
+                        put 'shop?path=deploy&prune=true&variables.TAG=1.4;$(id)' shop.tar.gz""")).endsWith("201");
         assertThat(awaitEnd(team, "shop", 1)).contains("SUCCEEDED");
         team.await("moor logs /shop", "1.4;$(id) run.sh");
 
@@ -131,7 +132,9 @@ class DeployArchiveTest {
         assertThat(awaitEnd(team, "shop", 3)).contains("FAILED", "Cannot prune", "web.yaml.old");
 
         team.output(FUNCTIONS + "echo 'a: [' >>shop/deploy/web.yaml; tar -c -C shop . | put 'shop?path=deploy' -");
-        assertThat(awaitEnd(team, "shop", 4)).contains("FAILED", "deploy/web.yaml").containsIgnoringCase("line ");
+        assertThat(awaitEnd(team, "shop", 4))
+                .contains("FAILED", "deploy/web.yaml")
+                .containsIgnoringCase("line ");
     }
 
     @Test
@@ -182,7 +185,8 @@ class DeployArchiveTest {
                     print(error)
                 END""");
 
-        assertThat(output).containsSubsequence("promoted PROMOTION", "back ROLLBACK", "[3, 2, 1]", "Release 4", "absent");
+        assertThat(output)
+                .containsSubsequence("promoted PROMOTION", "back ROLLBACK", "[3, 2, 1]", "Release 4", "absent");
         assertThat(team.await("moor logs /blog-staging", "2 run.sh")).doesNotContain(".env");
     }
 

@@ -76,7 +76,11 @@ class EnvironmentBoundaryTest {
 
     private static void startProduction(TestHost team) {
         team.output("echo hunter2 | moor secret set password");
-        run(team, "shop/db", "shop", PROCESS + ON_NODE1 + "visibleTo: [shop]\nvolumes: {data: {name: orders, size: 9MiB}}");
+        run(
+                team,
+                "shop/db",
+                "shop",
+                PROCESS + ON_NODE1 + "visibleTo: [shop]\nvolumes: {data: {name: orders, size: 9MiB}}");
         // The hosts share a file system, so a copy that followed the link would take the original from its owner.
         exec(
                 team,
@@ -106,7 +110,8 @@ class EnvironmentBoundaryTest {
                 staging,
                 "shop/box-staging",
                 STAGING,
-                "image: {name: '%s', aliases: {db: /shop/db}, hiddenServices: /shop/}".formatted(MultiHostCluster.IMAGE));
+                "image: {name: '%s', aliases: {db: /shop/db}, hiddenServices: /shop/}"
+                        .formatted(MultiHostCluster.IMAGE));
         run(team, "shop/web-preview", "shop/env.shop.preview", PROCESS + "constraints: [[hostname, IS, node2]]");
         var original = address(team, "shop/db");
         var copy = address(team, "shop/db-staging");
@@ -171,7 +176,9 @@ class EnvironmentBoundaryTest {
         assertThat(exec(cluster.team(), "shop/promoted", "/bin/busybox cat version"))
                 .contains("tested");
         assertThat(cluster.tenant("blue")
-                        .with("JOB", "{moorage: 1, kind: job, id: other, command: 'true', workdir: '%s'}".formatted(code))
+                        .with(
+                                "JOB",
+                                "{moorage: 1, kind: job, id: other, command: 'true', workdir: '%s'}".formatted(code))
                         .run("echo \"$JOB\" >job.yaml; moor run job.yaml; moor describe batch:other")
                         .output())
                 .contains("role 'blue' has no such bundle");

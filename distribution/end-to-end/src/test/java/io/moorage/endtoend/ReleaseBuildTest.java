@@ -43,7 +43,9 @@ class ReleaseBuildTest {
 
         assertThat(team.output("moor exec worker -- cat /page")).isEqualTo("built\n");
         assertThat(team.output("moor run deploy --source shop")).contains("unchanged");
-        assertThat(site.host.output("find data/agent/work -name 'build*' -path '*/executors/*' -prune").lines())
+        assertThat(site.host
+                        .output("find data/agent/work -name 'build*' -path '*/executors/*' -prune")
+                        .lines())
                 .hasSize(1);
         assertThat(site.host.output("grep built-image data/master/audit.log"))
                 .contains("\"who\":\"shop\"", "\"status\":200");

@@ -46,7 +46,8 @@ class ReleasePreparationTest {
         submit(shell, "leaf==9", 128);
         var failed = awaitRelease(3);
         assertThat(failed.path("message").asText()).contains("Cannot resolve the Python requirements");
-        assertThat(shell.output("moor logs --stderr " + failed.at("/failedTask/id").asText()))
+        assertThat(shell.output(
+                        "moor logs --stderr " + failed.at("/failedTask/id").asText()))
                 .contains("leaf==9");
 
         submit(shell, "leaf", 129);
@@ -82,15 +83,14 @@ class ReleasePreparationTest {
     private static String bundle(TestHost shell, String workload, String path) {
         var api = python.cluster.api();
         var task = api.require("/moorage/v1/workloads/" + workload).at("/tasks/0");
-        var framework = api.require("/moorage/v1/workloads")
-                .findParents("frameworkId")
-                .stream()
+        var framework = api.require("/moorage/v1/workloads").findParents("frameworkId").stream()
                 .filter(kind -> workload.startsWith(kind.path("name").asText() + "/"))
                 .findFirst()
                 .orElseThrow();
         return shell.output("""
                 curl -sS -w '%%{http_code}' --json '{"frameworkId": %s, "taskId": %s, "agentId": %s, "path": "%s"}' %s/moorage/v1/bundles/from-task
-                """.formatted(framework.get("frameworkId"), task.get("id"), task.get("agentId"), path, python.cluster.url()));
+                """.formatted(
+                        framework.get("frameworkId"), task.get("id"), task.get("agentId"), path, python.cluster.url()));
     }
 
     private static void submit(TestHost shell, String requirement, int memMib) {
@@ -108,7 +108,8 @@ class ReleasePreparationTest {
     private static JsonNode awaitRelease(int number) {
         return python.cluster.awaitPresent(
                 "release %d has ended".formatted(number),
-                () -> Optional.of(python.cluster.api().get(APPLICATIONS + "/shop").at("/status/releases/0"))
+                () -> Optional.of(
+                                python.cluster.api().get(APPLICATIONS + "/shop").at("/status/releases/0"))
                         .filter(release -> release.path("number").asInt() == number && release.hasNonNull("endedAt")));
     }
 

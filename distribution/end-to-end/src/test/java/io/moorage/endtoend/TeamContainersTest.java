@@ -397,7 +397,6 @@ class TeamContainersTest {
     }
 
     private static void run(TestHost owner, String... definitions) {
-        owner.with("FILE", String.join("---\n", definitions))
-                .output("echo \"$FILE\" | moor run --detach -");
+        owner.with("FILE", String.join("---\n", definitions)).output("echo \"$FILE\" | moor run --detach -");
     }
 }

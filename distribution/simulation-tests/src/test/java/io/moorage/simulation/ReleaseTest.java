@@ -128,7 +128,9 @@ class ReleaseTest {
 
         assertAllAt("1");
         assertThat(shop.report("shop").path("state").asText()).isEqualTo("READY");
- assertThat(shop.started).doesNotContain("web2").filteredOn("fail2"::equals)
+        assertThat(shop.started)
+                .doesNotContain("web2")
+                .filteredOn("fail2"::equals)
                 .hasSize(2);
     }
 
@@ -531,7 +533,8 @@ class ReleaseTest {
                 "'variables': {'HOST': 'x-api.example.org'}",
                 service("a", "a", "'port': 80, 'routes': ['api.example.org', '${var.HOST}']"));
 
-        assertThat(shop.stored("service", "a-api").path("routes").toString()).contains("\"api.api.example.org", "\"x-api.example.org");
+        assertThat(shop.stored("service", "a-api").path("routes").toString())
+                .contains("\"api.api.example.org", "\"x-api.example.org");
     }
 
     @Test

@@ -32,8 +32,12 @@ class SecretUpdateWorldsTest {
         pool.cluster.runUntil(
                 "the secret is stored",
                 Duration.ofMinutes(1),
-                () -> Optional.ofNullable(
-                                pool.cluster.master().image().decided().secrets().get(ID))
+                () -> Optional.ofNullable(pool.cluster
+                                .master()
+                                .image()
+                                .decided()
+                                .secrets()
+                                .get(ID))
                         .filter(stored -> stored.ciphertext().equals(secret.ciphertext()))
                         .isPresent());
     }

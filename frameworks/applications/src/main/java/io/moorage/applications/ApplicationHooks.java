@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Environment;
-import io.moorage.workload.variables.Variables;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.operator.OperatorHooks;
 import io.moorage.workload.operator.StoredWorkload;
 import io.moorage.workload.page.KindPage;
 import io.moorage.workload.page.Page;
+import io.moorage.workload.variables.Variables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -45,8 +45,10 @@ final class ApplicationHooks implements OperatorHooks {
 
     @Override
     public Optional<ObjectNode> submissionOf(String action, JsonNode arguments, StoredWorkload workload) {
-        var request = action.equals("rollback") ? ReleaseHistory.rollback(workload, arguments) : ReleaseHistory.promotion(workload, arguments);
- return Optional.of(request.put("force", arguments.path("force").asBoolean()));
+        var request = action.equals("rollback")
+                ? ReleaseHistory.rollback(workload, arguments)
+                : ReleaseHistory.promotion(workload, arguments);
+        return Optional.of(request.put("force", arguments.path("force").asBoolean()));
     }
 
     @Override

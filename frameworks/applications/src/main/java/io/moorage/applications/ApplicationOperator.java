@@ -1,7 +1,6 @@
 package io.moorage.applications;
 
 import io.moorage.api.tenancy.Environment;
-import io.moorage.workload.variables.Variables;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.RejectedException;
@@ -9,6 +8,7 @@ import io.moorage.workload.kind.Workload;
 import io.moorage.workload.operator.Context;
 import io.moorage.workload.operator.Operator;
 import io.moorage.workload.operator.OperatorHooks;
+import io.moorage.workload.variables.Variables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -40,19 +40,20 @@ final class ApplicationPages {
                 .noun("application")
                 .guide("workloads/applications")
                 .acceptingArchives()
-                .list(table("Applications", rows)
-                        .whenEmpty("None yet. Choose Deploy, or use “moor run DIRECTORY”."));
+                .list(table("Applications", rows).whenEmpty("None yet. Choose Deploy, or use “moor run DIRECTORY”."));
     }
 
     private static PageTable<ApplicationSummary> table(String title, Supplier<List<ApplicationSummary>> rows) {
         return new PageTable<>(title, rows, row -> row.workload().id())
                 .search(row -> row.workload().id())
-                .column("Name", row -> new Content()
-                        .workload(
-                                row.workload().id(),
-                                ApplicationOperator.KIND,
-                                row.workload().id())
-                        .detail(row.workload().id().equals(row.name()) ? "" : "environment"))
+                .column(
+                        "Name",
+                        row -> new Content()
+                                .workload(
+                                        row.workload().id(),
+                                        ApplicationOperator.KIND,
+                                        row.workload().id())
+                                .detail(row.workload().id().equals(row.name()) ? "" : "environment"))
                 .column("State", row -> new Content().status(row.state()))
                 .column("Release", ApplicationPages::releases)
                 .column("Parts", ApplicationPages::parts);
@@ -61,8 +62,10 @@ final class ApplicationPages {
     /** Returns the current release, and a newer one that is in progress or has failed. */
     private static Content releases(ApplicationSummary application) {
         var content = new Content();
-        application.current().ifPresent(release -> content.text(ApplicationSummary.title(release) + " ·")
-                .time(release.at()));
+        application
+                .current()
+                .ifPresent(release ->
+                        content.text(ApplicationSummary.title(release) + " ·").time(release.at()));
         application
                 .status()
                 .active()
@@ -74,10 +77,13 @@ final class ApplicationPages {
     private static Content parts(ApplicationSummary application) {
         var parts = application.parts();
         var content = new Content();
-        parts.stream().limit(PARTS_LISTED_MAX).forEach(part -> link(content, part)
-                .status(ApplicationSummary.word(part.state()))
-                .lineBreak());
-        return content.text(parts.size() > PARTS_LISTED_MAX ? "and " + (parts.size() - PARTS_LISTED_MAX) + " more" : "");
+        parts.stream()
+                .limit(PARTS_LISTED_MAX)
+                .forEach(part -> link(content, part)
+                        .status(ApplicationSummary.word(part.state()))
+                        .lineBreak());
+        return content.text(
+                parts.size() > PARTS_LISTED_MAX ? "and " + (parts.size() - PARTS_LISTED_MAX) + " more" : "");
     }
 
     private static Content link(Content content, Child part) {
@@ -121,13 +127,15 @@ final class ApplicationPages {
                 && !application.failed().map(ApplicationReport::describe).equals(Optional.of(message))) {
             page.reason(message);
         }
-        application.failed().ifPresent(release -> release.failedTask()
-                .ifPresentOrElse(
-                        task -> page.failure(
-                                ApplicationReport.describe(release),
-                                new TaskOutput(new TaskId(task.id()), new AgentId(task.agentId())),
-                                new FrameworkId(task.frameworkId())),
-                        () -> page.failure(ApplicationReport.describe(release), Optional.empty())));
+        application
+                .failed()
+                .ifPresent(release -> release.failedTask()
+                        .ifPresentOrElse(
+                                task -> page.failure(
+                                        ApplicationReport.describe(release),
+                                        new TaskOutput(new TaskId(task.id()), new AgentId(task.agentId())),
+                                        new FrameworkId(task.frameworkId())),
+                                () -> page.failure(ApplicationReport.describe(release), Optional.empty())));
     }
 
     private static PageTable<Child> partTable(ApplicationSummary application) {
@@ -145,9 +153,11 @@ final class ApplicationPages {
     private static PageTable<Release> releaseTable(ApplicationSummary application) {
         var status = application.status();
         return new PageTable<>("Releases", status::releases, Release::name)
-                .column("Release", release -> Content.of(release.name())
-                        .text(release.number() == status.current() ? "(current)" : "")
-                        .detail(release.origin().isEmpty() ? "" : "from " + release.origin()))
+                .column(
+                        "Release",
+                        release -> Content.of(release.name())
+                                .text(release.number() == status.current() ? "(current)" : "")
+                                .detail(release.origin().isEmpty() ? "" : "from " + release.origin()))
                 .column("Started", release -> new Content().time(release.at()))
                 .column("By", release -> Content.of(release.author().orElse("")))
                 .column("Commit", release -> Content.of(release.commit()))
@@ -188,7 +198,8 @@ final class ApplicationPages {
                 .toList();
         return application
                 .current()
-                .filter(release -> !targets.isEmpty() && application.status().active().isEmpty())
+                .filter(release ->
+                        !targets.isEmpty() && application.status().active().isEmpty())
                 .map(release -> new Button("Promote", "promote")
                         .asking(
                                 "The target gets the files, images and packages of release %d, and keeps its own variables."

@@ -95,7 +95,9 @@ final class ArchiveReading {
         job.putObject("retries").put("lost", true);
         job.putArray("fetch")
                 .addObject()
-                .put("url", FetchUri.ofBundle(definition.archive().orElseThrow()).value())
+                .put(
+                        "url",
+                        FetchUri.ofBundle(definition.archive().orElseThrow()).value())
                 .put("path", "files/" + name);
         var variables = JsonText.object();
         new TreeMap<>(definition.variables()).forEach(variables::put);
@@ -119,7 +121,9 @@ final class ArchiveReading {
                 return waiting(job);
             }
             if (!chunk.get().succeeded() || chunk.get().output().isEmpty()) {
-                return failed(job, "The result of its job is incomplete. " + chunk.get().error());
+                return failed(
+                        job,
+                        "The result of its job is incomplete. " + chunk.get().error());
             }
             text.append(chunk.get().output());
             if (chunk.get().output().endsWith("\n") && text.length() <= REQUEST_BYTES_MAX) {
@@ -133,10 +137,12 @@ final class ArchiveReading {
     }
 
     private static Optional<Outcome> read(Context context, Child job, JsonNode task, String file, int offset) {
-        var framework = task.path("frameworkId").asText(job.report().path("frameworkId").asText());
+        var framework =
+                task.path("frameworkId").asText(job.report().path("frameworkId").asText());
         return context.call(
                 "GET",
-                "/moorage/v1/tasks/%s/%s/file".formatted(framework, task.path("id").asText()),
+                "/moorage/v1/tasks/%s/%s/file"
+                        .formatted(framework, task.path("id").asText()),
                 Map.of(
                         "path", file,
                         "agent", task.path("agentId").asText(),

@@ -68,7 +68,8 @@ record BuildInput(String workload, ObjectNode task, BuildRequest build, ObjectNo
         return step.run(build.job(step.jobId(), fields, workload, jobs.role()))
                 .flatMap(job -> image(step, job))
                 // If the record cannot be stored, a later release only builds again.
-                .filter(image -> jobs.call("PUT", RECORDS, query, JsonText.object().put("image", image))
+                .filter(image -> jobs.call(
+                                "PUT", RECORDS, query, JsonText.object().put("image", image))
                         .isPresent());
     }
 

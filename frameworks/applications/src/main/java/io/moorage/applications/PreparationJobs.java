@@ -136,10 +136,8 @@ final class PreparationJobs {
                 throw failure("Its job was removed.");
             }
             if (job.state() == Workload.State.FAILED) {
-                throw failure(job.report()
-                        .at("/result/cause")
-                        .asText(job.message())
-                        .replaceFirst("^Task 0 ", "Its job "));
+                throw failure(
+                        job.report().at("/result/cause").asText(job.message()).replaceFirst("^Task 0 ", "Its job "));
             }
             if (job.state() == Workload.State.WAITING) {
                 requireFit(job.report().at("/waiting/0/wants"));
@@ -165,9 +163,11 @@ final class PreparationJobs {
         Optional<String> read(Child job, String file) {
             var task = job.report().at("/tasks/0");
             var path = "tasks/%s/%s/file"
-                    .formatted(task.path("frameworkId").asText(), task.path("id").asText());
+                    .formatted(
+                            task.path("frameworkId").asText(), task.path("id").asText());
             var query = Map.of("path", file, "agent", task.path("agentId").asText());
-            return inTime(job, file, succeeded(call("GET", path, query, JsonText.object()))).map(Outcome::output);
+            return inTime(job, file, succeeded(call("GET", path, query, JsonText.object())))
+                    .map(Outcome::output);
         }
 
         /** Stores a file of the job that has succeeded as a bundle, and returns its ID. */
@@ -199,8 +199,9 @@ final class PreparationJobs {
             if (result.isEmpty() && endedAt.isPresent()) {
                 var left = Duration.between(context.now(), endedAt.get().plus(READ_TIME_MAX));
                 if (!left.isPositive()) {
-                    throw failure("Its job's file '%s' could not be read within %d minutes. Check the agent and the store."
-                            .formatted(file, READ_TIME_MAX.toMinutes()));
+                    throw failure(
+                            "Its job's file '%s' could not be read within %d minutes. Check the agent and the store."
+                                    .formatted(file, READ_TIME_MAX.toMinutes()));
                 }
                 context.askAgainAfter(left);
             }

@@ -183,9 +183,7 @@ class ProtectionTest {
 
         assertThat(List.of(engine.task(head + "-0"), engine.task("worker-0")))
                 .allSatisfy(task -> assertThat(task.info().secretFiles())
-                        .containsEntry(
-                                file,
-                                new SecretReference("generated/c/" + file, Optional.empty())));
+                        .containsEntry(file, new SecretReference("generated/c/" + file, Optional.empty())));
     }
 
     @ParameterizedTest

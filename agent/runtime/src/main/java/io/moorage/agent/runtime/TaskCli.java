@@ -29,7 +29,8 @@ public final class TaskCli {
     /** Returns what the script needs besides Java. That is not the whole installation, where an operator may have saved keys. */
     public static List<Path> files() throws IOException {
         return classPath().stream()
-                .flatMap(entry -> entry.endsWith(JAR) ? Stream.of(entry, entry.resolveSibling("lib")) : Stream.of(entry))
+                .flatMap(
+                        entry -> entry.endsWith(JAR) ? Stream.of(entry, entry.resolveSibling("lib")) : Stream.of(entry))
                 .toList();
     }
 

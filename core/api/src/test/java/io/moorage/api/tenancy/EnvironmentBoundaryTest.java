@@ -150,6 +150,10 @@ class EnvironmentBoundaryTest {
 
     private static ServiceAddresses service(String id, Role role, String shared, String application) {
         return new ServiceAddresses(
-                id, role, Stream.ofNullable(shared).map(Role::new).toList(), List.of(), Optional.ofNullable(application));
+                id,
+                role,
+                Stream.ofNullable(shared).map(Role::new).toList(),
+                List.of(),
+                Optional.ofNullable(application));
     }
 }

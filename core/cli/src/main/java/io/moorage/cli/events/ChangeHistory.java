@@ -58,7 +58,9 @@ public final class ChangeHistory {
     /** Returns the latest changes of {@code KIND:ID} and its children, the oldest first. */
     List<JsonNode> ofOwner(String owner) {
         return Json.elements(master.get(PATH + "&owner=" + MasterClient.query(owner))
-                        .orFail("Cannot list the events of '%s'.".formatted(owner), "List the workloads with 'moor ps'.")
+                        .orFail(
+                                "Cannot list the events of '%s'.".formatted(owner),
+                                "List the workloads with 'moor ps'.")
                         .json()
                         .path("items"))
                 .reversed();

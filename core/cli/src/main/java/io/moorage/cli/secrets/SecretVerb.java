@@ -94,7 +94,8 @@ public final class SecretVerb extends AskingVerb {
                     "'list' and 'rotate-key' take no name, and the other actions take one. The value is read from standard input.");
         }
         if (to.isPresent() != (action == Action.rollback)) {
-            throw usage("'rollback' needs '--to' with a version from 'moor secret history', and no other action takes it.");
+            throw usage(
+                    "'rollback' needs '--to' with a version from 'moor secret history', and no other action takes it.");
         }
         if (action == Action.rotateKey) {
             return rotateKey();
@@ -240,7 +241,12 @@ public final class SecretVerb extends AskingVerb {
         var table = new Table("NAME", "ROLE", "VERSION", "UPDATED", "STATE");
         for (var secret : list.secrets()) {
             var updated = Words.relative(secret.updatedAt(), now());
-            table.row(secret.name(), secret.role(), Integer.toString(secret.version()), updated, state(secret.keyAvailable()));
+            table.row(
+                    secret.name(),
+                    secret.role(),
+                    Integer.toString(secret.version()),
+                    updated,
+                    state(secret.keyAvailable()));
         }
         if (list.secrets().isEmpty()) {
             say("No secrets. Create one with 'moor secret set NAME%s'."

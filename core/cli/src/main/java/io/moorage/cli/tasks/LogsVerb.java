@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "logs",
-        description = "Print the output of a task, a workload, a cron job's latest run, or all parts of an application.")
+        description =
+                "Print the output of a task, a workload, a cron job's latest run, or all parts of an application.")
 public final class LogsVerb extends AskingVerb {
     @Parameters(paramLabel = "ID", description = "ID of a workload or task, or KIND:ID")
     private String id = "";
@@ -138,7 +139,8 @@ public final class LogsVerb extends AskingVerb {
                 timestamps);
         if (watch.isEmpty()) {
             if (sandboxes.isEmpty() && selection.hasParts()) {
-                note("No part of '%s' has such output.".formatted(workload.target().label()));
+                note("No part of '%s' has such output."
+                        .formatted(workload.target().label()));
             }
             printInOrder(sandboxes, printer, selection.hasParts());
             return ExitCode.OK;

@@ -25,7 +25,9 @@ record Segment(List<LocalEntry> entries) {
         int start = 0;
         for (int next = 1; next <= entries.size(); next++) {
             if (next == entries.size()
-                    || entries.get(next).header().beginsPartAfter(entries.get(next - 1).header())) {
+                    || entries.get(next)
+                            .header()
+                            .beginsPartAfter(entries.get(next - 1).header())) {
                 segments.add(new Segment(entries.subList(start, next)));
                 start = next;
             }

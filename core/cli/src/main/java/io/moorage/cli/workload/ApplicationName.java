@@ -8,8 +8,8 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workdir.Git;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.workload.format.FieldTable;
-import io.moorage.workload.variables.Variables;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.variables.Variables;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +52,9 @@ final class ApplicationName {
 
     /** Returns a source itself if it is a valid ID, and otherwise its last two path segments with a hash. */
     static String of(String source) {
-        return LABEL.matcher(source).matches() ? source : hashed(source.replaceFirst("^\\S*/(?=[^/\\s]+/)", ""), source);
+        return LABEL.matcher(source).matches()
+                ? source
+                : hashed(source.replaceFirst("^\\S*/(?=[^/\\s]+/)", ""), source);
     }
 
     /** Returns the ID for a plain file. A pipe has no name, so the IDs of its definitions identify it. */

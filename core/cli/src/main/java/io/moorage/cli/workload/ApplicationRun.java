@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Environment;
 import io.moorage.cli.client.Answer;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.AskingVerb;
@@ -71,16 +70,20 @@ final class ApplicationRun {
 
     /** Returns whether a part belongs to a directory or another owner, other than the application of a plain file. */
     boolean hasOwnedPart() {
-        var own = PartResults.byKey(
-                kind.find(id).stream().flatMap(report -> report.json().path("children").valueStream()));
+        var own = PartResults.byKey(kind.find(id).stream()
+                .flatMap(report -> report.json().path("children").valueStream()));
         return parts.stream()
                 .filter(part -> !own.containsKey(part.key()))
-                .map(part -> stored(part.definition().kindName(), part.id()).path("source").asText())
+                .map(part -> stored(part.definition().kindName(), part.id())
+                        .path("source")
+                        .asText())
                 .distinct()
                 .anyMatch(source -> !source.isEmpty()
                         && Owner.ofSource(source)
                                 .filter(owner -> owner.kind().equals(Release.KIND))
-                                .filter(owner -> stored(Release.KIND, owner.id()).path("shared").asBoolean())
+                                .filter(owner -> stored(Release.KIND, owner.id())
+                                        .path("shared")
+                                        .asBoolean())
                                 .isEmpty());
     }
 
@@ -109,15 +112,16 @@ final class ApplicationRun {
 
     /** Returns the IDs of the application's workloads that are not among the parts, other than the job that runs this command. */
     List<String> obsolete() {
-        var children = PartResults.byKey(
-                kind.find(id).stream().flatMap(report -> report.json().path("children").valueStream()));
+        var children = PartResults.byKey(kind.find(id).stream()
+                .flatMap(report -> report.json().path("children").valueStream()));
         var defined = parts.stream().map(PartResults.Part::key).collect(Collectors.toSet());
         var task = verb.surroundings().variable("MESOS_TASK_ID").orElse("");
         return children.keySet().stream()
                 .filter(key -> !defined.contains(key))
                 .map(PartResults::idOf)
                 .filter(child -> !task.startsWith(child + "."))
-                .map(child -> environment.flatMap(copy -> copy.originalId(child)).orElse(child))
+                .map(child ->
+                        environment.flatMap(copy -> copy.originalId(child)).orElse(child))
                 .sorted()
                 .toList();
     }
@@ -276,7 +280,9 @@ final class ApplicationRun {
         if (child.isEmpty() && answer.reason().contains("in use in another role")) {
             return "The names of applications are unique in the cluster. Choose another with --source.";
         }
-        return answer.reason().contains("It belongs to") ? "To move it to this application, pass --take-over." : "Fix the error above and retry.";
+        return answer.reason().contains("It belongs to")
+                ? "To move it to this application, pass --take-over."
+                : "Fix the error above and retry.";
     }
 
     private Answer check(Answer answer) {
@@ -284,7 +290,8 @@ final class ApplicationRun {
         var remedy = remedy(answer, child);
         return parts.stream()
                 .filter(part -> part.key().equals(child)
-                        || new PartResults.Part(part.definition(), part.definition().id())
+                        || new PartResults.Part(
+                                        part.definition(), part.definition().id())
                                 .key()
                                 .equals(child))
                 .findFirst()

@@ -103,7 +103,8 @@ public final class PsVerb extends AskingVerb {
                     .forEach(child -> parts.row(
                             child.path("kind").asText() + ":" + child.path("id").asText(),
                             child.path("state").asText().toLowerCase(Locale.ROOT),
-                            child.path("ready").asInt() + "/" + child.path("desired").asInt(),
+                            child.path("ready").asInt() + "/"
+                                    + child.path("desired").asInt(),
                             child.path("message").asText()));
             listings.add(new Listing("workloads", List.of(), parts));
         }

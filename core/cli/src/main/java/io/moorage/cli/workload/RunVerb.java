@@ -86,7 +86,10 @@ public final class RunVerb extends AskingVerb {
     @Option(names = "--env", paramLabel = "NAME", description = "run a separate copy of the application with this name")
     private Optional<String> environment = Optional.empty();
 
-    @Option(names = "--expire", paramLabel = "TIME", description = "with --env: remove the copy after this time, such as 3d")
+    @Option(
+            names = "--expire",
+            paramLabel = "TIME",
+            description = "with --env: remove the copy after this time, such as 3d")
     private Optional<String> expire = Optional.empty();
 
     @Option(
@@ -98,7 +101,8 @@ public final class RunVerb extends AskingVerb {
     @Option(
             names = "--notify",
             paramLabel = "URL",
-            description = "send a webhook when a release of the application fails; secret:NAME reads the URL from a secret")
+            description =
+                    "send a webhook when a release of the application fails; secret:NAME reads the URL from a secret")
     private Optional<String> notifyUrl = Optional.empty();
 
     @Option(names = "--replace", description = "reset service fields that the file omits to their defaults")
@@ -155,7 +159,8 @@ public final class RunVerb extends AskingVerb {
         if (compose.result().isPresent()) {
             return runCompose(compose, definitions);
         }
-        boolean joins = definitions.stream().allMatch(definition -> definition.has(Definition.Trait.JOINS_APPLICATIONS));
+        boolean joins =
+                definitions.stream().allMatch(definition -> definition.has(Definition.Trait.JOINS_APPLICATIONS));
         if (!joins && (source.isPresent() || environment.isPresent())) {
             throw FailedException.usage(
                     "Cannot use '%s' with '%s'.".formatted(source.isPresent() ? "--source" : "--env", file),
@@ -204,7 +209,9 @@ public final class RunVerb extends AskingVerb {
         if (source.filter(String::isBlank).isPresent()) {
             throw FailedException.usage(what, "The value of --source is empty.", "Specify a name.");
         }
-        if (environment.filter(ApplicationName.LABEL.asMatchPredicate().negate()).isPresent()) {
+        if (environment
+                .filter(ApplicationName.LABEL.asMatchPredicate().negate())
+                .isPresent()) {
             throw FailedException.usage(
                     what,
                     "The value of --env must have only lower-case letters, digits and inner hyphens.",
@@ -252,7 +259,8 @@ public final class RunVerb extends AskingVerb {
                         ? results.getFirst()
                         : Json.object().arrayNode().addAll(results));
         return dryRun
-                ? endPreview(definitions, results, sequence.submissions().stream().anyMatch(Submission::neverFits))
+                ? endPreview(
+                        definitions, results, sequence.submissions().stream().anyMatch(Submission::neverFits))
                 : ExitCode.OK;
     }
 
@@ -260,14 +268,14 @@ public final class RunVerb extends AskingVerb {
         var definitions = directory.definitions();
         var name = ApplicationName.source(
                 source.orElseGet(() -> ApplicationName.origin(this, Path.of(file))), definitions, variables());
-        return release(application(ownedBy(name), definitions), definitions, true, directory.skipped()::requireUndefined);
+        return release(
+                application(ownedBy(name), definitions), definitions, true, directory.skipped()::requireUndefined);
     }
 
     private ExitCode runCompose(ComposeRun compose, List<Definition> definitions) throws InterruptedException {
         var project = compose.result().orElseThrow();
-        var request = request(project.application())
-                .put("origin", project.source())
-                .put("resolved", project.usesVariables());
+        var request =
+                request(project.application()).put("origin", project.source()).put("resolved", project.usesVariables());
         request.remove("variables"); // They are filled in, and those that the file does not use may be secret.
         if (environment.isEmpty()) {
             request.put("formerSource", project.source());
@@ -301,14 +309,18 @@ public final class RunVerb extends AskingVerb {
         application.prepare(dryRun);
         boolean prunes = prune || (check && complete);
         // A new value of a secret restarts services, so the master must accept the release first.
- var plan = dryRun || prune || beforeSubmission.isPresent() ? Optional.of(application.plan()) : Optional.<PartResults>empty();
+        var plan = dryRun || prune || beforeSubmission.isPresent()
+                ? Optional.of(application.plan())
+                : Optional.<PartResults>empty();
         plan.filter(any -> prunes)
                 .ifPresent(known -> beforePruning.accept(
                         known.removed().stream().map(PartResults::idOf).toList()));
         Consumer<PartResults> warnOfObsolete = known -> {
             if (complete && !prune && !known.removed().isEmpty()) {
                 warn("The %s no longer defines %s. To remove, pass --prune."
-                        .formatted(Files.isDirectory(Path.of(file)) ? "directory" : "file", String.join(", ", known.removed())));
+                        .formatted(
+                                Files.isDirectory(Path.of(file)) ? "directory" : "file",
+                                String.join(", ", known.removed())));
             }
         };
         if (printRequest) {

@@ -48,8 +48,7 @@ class ApplicationRunTest {
                 env: {A: "$${var.N}"}
                 passEnv: [PASSED]
                 """);
-        var terminal =
-                new Terminal(home, Map.of("MOOR_MASTER", master.fake().address(), "PASSED", "${var.N}"));
+        var terminal = new Terminal(home, Map.of("MOOR_MASTER", master.fake().address(), "PASSED", "${var.N}"));
 
         terminal.run("run", home.resolve("shop").toString(), "--var", "N=3", "--detach");
 
@@ -94,7 +93,8 @@ class ApplicationRunTest {
 
     @Test
     void shouldNameTheFileAndLineOfARejectedPart() throws IOException {
-        master.answer("PUT application", 422, "{'child': 'batch:b-test', 'details': [{'path': '/mem', 'errors': ['No.']}]}");
+        master.answer(
+                "PUT application", 422, "{'child': 'batch:b-test', 'details': [{'path': '/mem', 'errors': ['No.']}]}");
         master.write("shop/b.yaml", "moorage: 1\nkind: job\nid: b\nmem: 1");
 
         assertThat(run("--env", "test").errors()).contains("b.yaml, line 4: 'mem': No.");

@@ -46,7 +46,11 @@ public record StoredSecret(
         var newest = versions.getFirst();
         var history = Optional.of(new History(newest.number(), versions.subList(1, versions.size())));
         return new StoredSecret(
-                id, newest.keyId(), newest.ciphertext(), newest.createdAt(), history.filter(any -> newest.number() > 1));
+                id,
+                newest.keyId(),
+                newest.ciphertext(),
+                newest.createdAt(),
+                history.filter(any -> newest.number() > 1));
     }
 
     public Version newest() {

@@ -113,7 +113,8 @@ public record ChangeText(Function<AgentId, String> hostname, Function<FrameworkI
                         Subject.Type.SECRET,
                         c.secret().id().name(),
                         "Version %d of the %s was stored."
-                                .formatted(c.secret().newest().number(), c.secret().id()));
+                                .formatted(
+                                        c.secret().newest().number(), c.secret().id()));
             case DurableChange.SecretRemoved c ->
                 info(Subject.Type.SECRET, c.id().name(), "The %s was removed.".formatted(c.id()));
             case DurableChange.RulesChanged c ->

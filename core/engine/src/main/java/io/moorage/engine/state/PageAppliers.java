@@ -69,7 +69,9 @@ public final class PageAppliers {
         }
         decided.volumes().all().forEach(volume -> add(pages, new StatePage.OfVolume(volume)));
         decided.secrets().values().forEach(secret -> add(pages, new StatePage.OfSecret(secret)));
-        decided.removedSecrets().lastVersions().forEach((id, last) -> add(pages, new StatePage.RemovedSecret(id, last)));
+        decided.removedSecrets()
+                .lastVersions()
+                .forEach((id, last) -> add(pages, new StatePage.RemovedSecret(id, last)));
         if (decided.rules().version() > 0) {
             add(pages, new StatePage.Rules(decided.rules()));
         }
@@ -200,7 +202,9 @@ public final class PageAppliers {
                     new ClusterState(state.decided().with(stored.secret()), state.live());
                 case StatePage.RemovedSecret removed ->
                     new ClusterState(
-                            state.decided().with(state.decided().removedSecrets().with(removed.id(), removed.lastVersion())), state.live());
+                            state.decided()
+                                    .with(state.decided().removedSecrets().with(removed.id(), removed.lastVersion())),
+                            state.live());
                 case StatePage.Rules stored -> new ClusterState(state.decided().with(stored.rules()), state.live());
                 case StatePage.SecretKey rotated ->
                     new ClusterState(state.decided().with(rotated.key()), state.live());

@@ -161,7 +161,8 @@ final class RandomDecisions {
             case 32 ->
                 chance()
                         ? new DurableChange.SecretRemoved(
-                                new SecretId(role(), "db"), chance() ? Optional.of(1 + random.nextInt(9)) : Optional.empty())
+                                new SecretId(role(), "db"),
+                                chance() ? Optional.of(1 + random.nextInt(9)) : Optional.empty())
                         : chance()
                                 ? new TokenRevoked("t" + random.nextInt(5))
                                 : chance()

@@ -157,7 +157,12 @@ class VolumeRecoveryTest extends VolumeScene {
         run(one, mount("data", 100));
         var source = new VolumeSource.Snapshot(volume("data").id(), snapshot(one, "data"));
         assertThat(ask(new VolumeChange.Create(
-                        new Role("other" + environment), "copy", 100, VolumeSettings.DEFAULT, source, Optional.empty())))
+                        new Role("other" + environment),
+                        "copy",
+                        100,
+                        VolumeSettings.DEFAULT,
+                        source,
+                        Optional.empty())))
                 .contains("no such snapshot");
         var role = new Role(SHOP.value() + environment);
         ask(new VolumeChange.Create(role, "copy", 100, VolumeSettings.DEFAULT, source, Optional.empty()));

@@ -32,8 +32,8 @@ public final class ArchiveUploads {
         long bytesMax = bundles.config().bundleBytesMax();
         uploads.run(
                         SharedLimit.team(role),
-                        () -> bundles.submit(catalog ->
-                                new TarImport(new BundleWriter(catalog, account), bytesMax).read(body)))
+                        () -> bundles.submit(
+                                catalog -> new TarImport(new BundleWriter(catalog, account), bytesMax).read(body)))
                 .onComplete(result -> {
                     if (body.isBroken()) {
                         body.close();

@@ -86,7 +86,10 @@ final class TarImport {
             count(size);
             copy(tar, size, skipped -> {});
         } else {
-            begin((entry.getMode() & OWNER_EXECUTES) == 0 ? BundleEntry.Type.FILE : BundleEntry.Type.EXECUTABLE, path, size);
+            begin(
+                    (entry.getMode() & OWNER_EXECUTES) == 0 ? BundleEntry.Type.FILE : BundleEntry.Type.EXECUTABLE,
+                    path,
+                    size);
             copy(tar, size, bundle::write);
         }
     }
@@ -112,8 +115,7 @@ final class TarImport {
         if (known == null && !path.isEmpty()) {
             begin(BundleEntry.Type.DIRECTORY, path, 0);
         } else if (known != null && known.type() != BundleEntry.Type.DIRECTORY) {
-            throw invalid(
-                    "'%.200s' is a link or file, and also a directory".formatted(path), "Add only one of them");
+            throw invalid("'%.200s' is a link or file, and also a directory".formatted(path), "Add only one of them");
         }
     }
 
@@ -138,7 +140,9 @@ final class TarImport {
         var source = written.get(key(original));
         if (source != null && path.equals(original)) {
             count(0);
-        } else if (source == null || source.type() == BundleEntry.Type.DIRECTORY || source.type() == BundleEntry.Type.LINK) {
+        } else if (source == null
+                || source.type() == BundleEntry.Type.DIRECTORY
+                || source.type() == BundleEntry.Type.LINK) {
             throw invalid("the hard link '%.200s' leads to no earlier file in it".formatted(path), "Leave it out");
         } else {
             begin(source.type(), path, source.size());

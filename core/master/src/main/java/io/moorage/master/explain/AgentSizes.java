@@ -34,8 +34,11 @@ final class AgentSizes {
         var names = new AgentNames(state);
         var sizes = agents.stream()
                 .map(agent -> {
-                    Resources usable = claim.usable(
-                                    state.live().agent(agent).orElseThrow().info().resources())
+                    Resources usable = claim.usable(state.live()
+                                    .agent(agent)
+                                    .orElseThrow()
+                                    .info()
+                                    .resources())
                             .flattened();
                     return new Size(names.label(agent), usable.units("cpus"), usable.units("mem"));
                 })

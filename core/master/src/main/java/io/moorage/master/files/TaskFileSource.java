@@ -101,7 +101,8 @@ public final class TaskFileSource {
     }
 
     /** Reads a whole file of a terminated task for the caller. {@link FileRoutes#refuse} responds to a failure. */
-    public Future<byte[]> readFinished(Caller caller, TaskKey task, Optional<AgentId> agentId, String path, int bytesMax) {
+    public Future<byte[]> readFinished(
+            Caller caller, TaskKey task, Optional<AgentId> agentId, String path, int bytesMax) {
         return locate(caller, task, agentId, path).compose(place -> {
             if (alive(place)) {
                 throw new HttpException(

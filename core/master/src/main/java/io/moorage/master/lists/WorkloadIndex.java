@@ -147,9 +147,11 @@ public final class WorkloadIndex implements Parts.Source {
             return Optional.empty();
         }
         try {
-            return reader(kind).report(id).filter(report -> authority
-                    .requester(caller)
-                    .owns(new Role(report.path("role").asText(Role.DEFAULT.value()))));
+            return reader(kind)
+                    .report(id)
+                    .filter(report -> authority
+                            .requester(caller)
+                            .owns(new Role(report.path("role").asText(Role.DEFAULT.value()))));
         } catch (IOException | CompletionException e) {
             throw new HttpException(
                     503, "Cannot find the parts of '%.200s': its plugin is not responding. Retry later.".formatted(id));
@@ -164,9 +166,10 @@ public final class WorkloadIndex implements Parts.Source {
     /** Returns the ID of the plugin that serves each kind. */
     Map<String, String> pluginsByKind() {
         var found = new TreeMap<String, String>();
-        plugins.listings().forEach(plugin -> plugin.description().kinds().stream()
-                .filter(kind -> serves(plugin.id(), kind))
-                .forEach(kind -> found.put(kind, plugin.id().value())));
+        plugins.listings()
+                .forEach(plugin -> plugin.description().kinds().stream()
+                        .filter(kind -> serves(plugin.id(), kind))
+                        .forEach(kind -> found.put(kind, plugin.id().value())));
         return found;
     }
 

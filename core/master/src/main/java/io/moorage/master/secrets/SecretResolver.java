@@ -142,8 +142,8 @@ public final class SecretResolver {
                             "this master lacks its key. Restore the master's key file, or set the secret again"));
         }
         return stores.read(id)
-                .orElseThrow(() -> new IOException("it does not exist. Run 'moor secret set %s%s'"
-                        .formatted(id.name(), options(id.role()))));
+                .orElseThrow(() -> new IOException(
+                        "it does not exist. Run 'moor secret set %s%s'".formatted(id.name(), options(id.role()))));
     }
 
     /** Returns one version from the built-in store; other stores have none. */

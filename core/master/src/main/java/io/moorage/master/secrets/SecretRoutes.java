@@ -113,7 +113,13 @@ public record SecretRoutes(
         var id = find(call).id();
         AuditLog.asked(
                 call.context(),
-                JsonObject.of("name", id.name(), "role", id.role().value(), "to", call.body().to()));
+                JsonObject.of(
+                        "name",
+                        id.name(),
+                        "role",
+                        id.role().value(),
+                        "to",
+                        call.body().to()));
         Blob value;
         try {
             value = secrets.resolver().read(id, call.body().to());

@@ -48,7 +48,17 @@ public record TaskFilter(
             boolean running,
             Optional<Instant> since,
             Set<String> withSteps) {
-        this(workload, task, kind, owners, failed, running, since, withSteps, any -> Optional.empty(), Optional.empty());
+        this(
+                workload,
+                task,
+                kind,
+                owners,
+                failed,
+                running,
+                since,
+                withSteps,
+                any -> Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns the SQL condition without that on owners, and adds its values. */

@@ -28,7 +28,6 @@ import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskFields;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -170,7 +169,8 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
     /** The run of a schedule was checked with that schedule, and waits for its turn. A successor waits until the writer is gone. */
     private void checkWriters(Change change, List<VolumeUse> uses, Optional<Submission> submission) {
         if (submission.flatMap(Submission::runOf).isEmpty()) {
-            var leaving = change.replaces().stream().flatMap(VolumeUses::spellings).collect(Collectors.toSet());
+            var leaving =
+                    change.replaces().stream().flatMap(VolumeUses::spellings).collect(Collectors.toSet());
             turn.volumes().rejection(uses, submission, leaving).ifPresent(message -> {
                 throw new RejectedException(409, message);
             });

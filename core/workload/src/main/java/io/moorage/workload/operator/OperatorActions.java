@@ -40,8 +40,10 @@ record OperatorActions(OperatorState state, WorkloadKind kind) {
     Action.Result start(Change change, String action, JsonNode arguments) {
         var owner = owner(change);
         var given = JsonText.object();
- arguments.forEachEntry(given::set);
- var definition = state.kind().hooks().submissionOf(action, given.put("force", change.force()), state.stored(change.turn(), change.id()));
+        arguments.forEachEntry(given::set);
+        var definition = state.kind()
+                .hooks()
+                .submissionOf(action, given.put("force", change.force()), state.stored(change.turn(), change.id()));
         if (definition.isPresent()) {
             return submit(change, definition.get());
         }

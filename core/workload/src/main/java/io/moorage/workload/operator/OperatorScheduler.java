@@ -180,10 +180,12 @@ final class OperatorScheduler extends KindScheduler {
 
     @Override
     public Optional<KindPage> kindPage(Turn turn) {
-        return state.kind().hooks().kindPage(() -> state.ids().stream()
-                .map(id -> state.stored(turn, id))
-                .filter(workload -> turn.caller().owns(workload.role()))
-                .toList());
+        return state.kind()
+                .hooks()
+                .kindPage(() -> state.ids().stream()
+                        .map(id -> state.stored(turn, id))
+                        .filter(workload -> turn.caller().owns(workload.role()))
+                        .toList());
     }
 
     @Override

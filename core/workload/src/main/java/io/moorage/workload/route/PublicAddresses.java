@@ -49,8 +49,9 @@ public final class PublicAddresses {
     public static ObjectNode relocated(ObjectNode definition, UnaryOperator<String> hosts) {
         var copy = definition.deepCopy();
         for (var port : ports(copy)) {
-            var routes =
-                    elements(port.path(ROUTES)).map(route -> moved(route, hosts)).toList();
+            var routes = elements(port.path(ROUTES))
+                    .map(route -> moved(route, hosts))
+                    .toList();
             if (port.remove(PUBLISH) != null && routes.isEmpty()) {
                 port.remove("proxy"); // It would be rejected as having no effect.
             }

@@ -32,9 +32,7 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
         SpecWriter.otherResources(json, spec);
         var variables = new TreeMap<String, JsonNode>();
         spec.env().forEach((name, value) -> variables.put(name, TextNode.valueOf(value)));
-        spec.secrets()
-                .env()
-                .forEach((name, alias) -> variables.put(name, use(alias)));
+        spec.secrets().env().forEach((name, alias) -> variables.put(name, use(alias)));
         json.putObject("env").setAll(variables);
         files();
         followedSecrets();
@@ -137,9 +135,7 @@ record TaskFieldWriter(ObjectNode json, TaskSpec spec, Consumer<String> lost) {
             file.onChange().ifPresent(reaction -> entry.put("onChange", reaction.word()));
             files.put(path, entry);
         });
-        spec.secrets()
-                .files()
-                .forEach((path, alias) -> files.put(path, use(alias)));
+        spec.secrets().files().forEach((path, alias) -> files.put(path, use(alias)));
         json.putObject("files").setAll(files);
     }
 

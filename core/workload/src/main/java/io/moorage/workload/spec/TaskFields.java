@@ -80,7 +80,9 @@ public final class TaskFields {
                     .or(Field.object(
                             "env",
                             "",
-                            Field.text("secret", "The name of the secret that holds the value, or NAME@3 for one version.")
+                            Field.text(
+                                            "secret",
+                                            "The name of the secret that holds the value, or NAME@3 for one version.")
                                     .required(),
                             GENERATE))
                     .map("NAME", SpecLimits.ENV_MAX)

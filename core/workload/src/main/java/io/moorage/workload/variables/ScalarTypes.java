@@ -1,19 +1,19 @@
 package io.moorage.workload.variables;
 
-import io.moorage.workload.format.FieldTable;
-import io.moorage.workload.format.JsonSchema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.Experimental;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.JsonSchema;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.spec.TaskFields;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.HashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class ScalarTypes {
     private static final Pattern EXACT_NUMBER =
             Pattern.compile("0|-?[1-9]\\d{0,8}|(0|-?[1-9]\\d{0,5})\\.\\d{0,2}[1-9]");
-    
+
     /** By bundled kind. Two threads may compute the same entry. */
     private static volatile Map<String, JsonNode> cache = Map.of();
 
@@ -42,7 +42,10 @@ public final class ScalarTypes {
         var bundled = BundledFields.find(kind);
         var key = bundled.isPresent() ? kind : "other";
         var known = new HashMap<>(cache);
-        var schema = known.computeIfAbsent(key, any -> JsonSchema.of(List.of(bundled.orElseGet(() -> new FieldTable(key, TaskFields.ALL)))).at("/allOf/0/then"));
+        var schema = known.computeIfAbsent(
+                key,
+                any -> JsonSchema.of(List.of(bundled.orElseGet(() -> new FieldTable(key, TaskFields.ALL))))
+                        .at("/allOf/0/then"));
         cache = known;
         return schema;
     }

@@ -1,12 +1,12 @@
 package io.moorage.workload.variables;
 
-import io.moorage.workload.format.FieldTable;
-import io.moorage.workload.format.Spelling;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.Experimental;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Spelling;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -36,7 +36,8 @@ class PublicAddressesTest {
         var moved = PublicAddresses.relocated(service, "staging."::concat);
 
         assertThat(PublicAddresses.claims(moved))
-                .containsExactly("route staging.admin.example.org/a in group inner", "route staging.shop.example.org/API");
+                .containsExactly(
+                        "route staging.admin.example.org/a in group inner", "route staging.shop.example.org/API");
         assertThat(moved.at("/containers/app/ports/dns")).isEqualTo(json("{'port':53,'protocol':'udp'}"));
         assertThat(moved.at("/containers/admin/routes/0/strip").asText()).isEqualTo("/a");
         assertThat(moved.at("/containers/app/env/publish").asText()).isEqualTo("1");

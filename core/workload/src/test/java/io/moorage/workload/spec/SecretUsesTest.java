@@ -39,7 +39,8 @@ class SecretUsesTest {
 
     @Test
     void shouldStopGeneratingOnlyTheSecretsThatItPins() throws JsonProcessingException {
-        var definition = json("{'env': {'A': {'secret': 'a', 'generate': true}, 'B': {'secret': 'b', 'generate': true}}}");
+        var definition =
+                json("{'env': {'A': {'secret': 'a', 'generate': true}, 'B': {'secret': 'b', 'generate': true}}}");
 
         assertThat(SecretUses.pin(definition, Map.of("a", 2)))
                 .isEqualTo(json("{'env': {'A': {'secret': 'a@2'}, 'B': {'secret': 'b', 'generate': true}}}"));

@@ -62,7 +62,8 @@ public record ReleaseBenchmark(BenchCluster cluster, Report report, int count) {
         var directory = Files.createDirectories(cluster.folder().resolve("small/deploy"));
         Files.writeString(directory.resolve("page.yaml"), SERVICE.replace("UPDATE", update));
         Files.writeString(
-                Files.createDirectories(directory.resolveSibling("src")).resolve("serve.py"), CODE.replace("TEXT", text));
+                Files.createDirectories(directory.resolveSibling("src")).resolve("serve.py"),
+                CODE.replace("TEXT", text));
         long from = System.nanoTime();
         var run = launch("run", "run", directory.toString(), "--source", "small");
         for (int polls = 0; !response(port).contains(text); polls++) {

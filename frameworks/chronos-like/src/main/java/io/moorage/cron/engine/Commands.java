@@ -77,16 +77,18 @@ public final class Commands {
     public static Map<String, String> images(Job job) {
         var byTag = new TreeMap<String, String>();
         var byStep = job.progress().imageDigests();
-        tags(job).forEach((step, tag) ->
-                Optional.ofNullable(byStep.get(step)).ifPresent(digest -> byTag.putIfAbsent(tag, digest)));
+        tags(job)
+                .forEach((step, tag) ->
+                        Optional.ofNullable(byStep.get(step)).ifPresent(digest -> byTag.putIfAbsent(tag, digest)));
         return byTag;
     }
 
     /** Makes the next runs of a job use these digests, for the tags that it has. */
     public void pinImages(Job job, Map<String, String> byTag) {
         var byStep = new HashMap<>(job.progress().imageDigests());
-        tags(job).forEach((step, tag) ->
-                Optional.ofNullable(byTag.get(tag)).ifPresent(digest -> byStep.put(step, digest)));
+        tags(job)
+                .forEach((step, tag) ->
+                        Optional.ofNullable(byTag.get(tag)).ifPresent(digest -> byStep.put(step, digest)));
         state.put(job.with(job.progress().imageDigests(byStep)));
     }
 

@@ -79,8 +79,8 @@ public record BatchWork(String text, List<Role> authorRoles, boolean admitted) {
             var image = task.getValue().path("image");
             image.optional("name")
                     .map(JsonNode::asText)
-                    .filter(name ->
-                            ImageTag.isMutable(name) && !image.path("pull").asText().equals("always"))
+                    .filter(name -> ImageTag.isMutable(name)
+                            && !image.path("pull").asText().equals("always"))
                     .ifPresent(name -> tags.put(task.getKey(), name));
         }
         return tags;

@@ -14,7 +14,6 @@ import io.moorage.service.model.EntryPort;
 import io.moorage.service.model.Exposure;
 import io.moorage.service.model.Networking;
 import io.moorage.workload.child.Owner;
-import io.moorage.workload.spec.Origin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -92,7 +92,8 @@ public final class DeploymentCommands {
     /** Restores the configuration of an earlier version, overriding any open deployment. The instance count stays. */
     public Result<Change> rollBack(Turn turn, App app, App target) {
         var owner = app.definition().owner();
-        if (owner.isPresent() && target.definition().withSourceOf(app.definition()).owner().isEmpty()) {
+        if (owner.isPresent()
+                && target.definition().withSourceOf(app.definition()).owner().isEmpty()) {
             return Result.refused(
                     Kind.CONFLICT,
                     "Cannot roll back '%s': that version is in the older syntax, which cannot belong to %s '%s'. Choose a later version.",

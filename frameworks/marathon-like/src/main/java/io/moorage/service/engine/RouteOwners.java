@@ -56,7 +56,9 @@ public final class RouteOwners {
             return networking;
         }
         var numbers = new ArrayList<>(networking.servicePorts());
-        claims(app, ports(app)).filter(this::waits).forEach(own -> numbers.set(own.route().port(), 0));
+        claims(app, ports(app))
+                .filter(this::waits)
+                .forEach(own -> numbers.set(own.route().port(), 0));
         return networking.withServicePorts(numbers);
     }
 
@@ -93,8 +95,10 @@ public final class RouteOwners {
 
     /** Returns the app with its positions: those that it had, or the last for a route in use that it adds. */
     App queue(App app, Optional<App> before) {
-        var had =
-                before.stream().flatMap(RouteOwners::allClaims).map(Claim::route).toList();
+        var had = before.stream()
+                .flatMap(RouteOwners::allClaims)
+                .map(Claim::route)
+                .toList();
         var kept = before.map(App::routePositions).orElse(Map.of());
         var positions = new HashMap<String, Integer>();
         allClaims(app).forEach(own -> {

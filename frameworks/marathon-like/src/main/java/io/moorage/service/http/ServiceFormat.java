@@ -69,8 +69,8 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
                     "Cannot add or remove 'containers' in '%s', which has persistent volumes or is in the older syntax. Use another ID, or first apply what 'moor convert' prints."
                             .formatted(change.id()));
         }
-        var options =
-                new PutOptions(change.retry() && restartsOnRetry(turn, change.id()), change.images(), change.replaces());
+        var options = new PutOptions(
+                change.retry() && restartsOnRetry(turn, change.id()), change.images(), change.replaces());
         var after = engine.commands()
                 .preview(turn, given, options, change.force())
                 .orElseThrow(refusal -> rejection(refusal, given));

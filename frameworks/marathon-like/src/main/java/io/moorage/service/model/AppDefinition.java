@@ -6,7 +6,6 @@ import io.moorage.api.VolumeSettings;
 import io.moorage.workload.child.Owner;
 import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.mount.NamedMount;
-import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeSpec;
 import java.time.Duration;

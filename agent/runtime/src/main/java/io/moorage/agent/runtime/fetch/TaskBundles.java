@@ -62,9 +62,8 @@ public final class TaskBundles {
         try (var in = open(role, BundleManifest.digestOf(uri.bundle().orElseThrow()), Optional.empty())) {
             manifest = BundleManifest.decode(in.readAllBytes());
         }
-        try (var content =
-                        new PartStream(
-                                manifest.parts(), part -> open(manifest.role(), part.sha256(), Optional.of(part.size())));
+        try (var content = new PartStream(
+                        manifest.parts(), part -> open(manifest.role(), part.sha256(), Optional.of(part.size())));
                 var tar =
                         new TarProcess(sandbox, user, List.of("/bin/sh", "-c", EXTRACT, "./" + directory.orElse("")))) {
             try (var out = new BufferedOutputStream(tar.process().getOutputStream(), BUFFER_BYTES)) {

@@ -39,7 +39,8 @@ public record Causes(List<JsonNode> all) {
                 .filter(row -> !row.path("message").asText().isEmpty())
                 .toList();
         // An owner's cause repeats that of its part.
-        var owners = listed.stream().map(row -> row.at("/details/owner").asText()).collect(Collectors.toSet());
+        var owners =
+                listed.stream().map(row -> row.at("/details/owner").asText()).collect(Collectors.toSet());
         var rows = listed.stream()
                 .filter(row -> !owners.contains(
                         row.path("kind").asText() + ":" + row.path("id").asText()))

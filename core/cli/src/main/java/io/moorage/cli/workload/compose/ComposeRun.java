@@ -58,7 +58,8 @@ public final class ComposeRun implements DefinitionFile.Translator {
         this(verb, file, variables, flags, Optional.of(verb.now()));
     }
 
-    private ComposeRun(AskingVerb verb, String file, Map<String, String> variables, Flags flags, Optional<Instant> now) {
+    private ComposeRun(
+            AskingVerb verb, String file, Map<String, String> variables, Flags flags, Optional<Instant> now) {
         this.verb = verb;
         this.file = file;
         this.flags = flags;
@@ -119,10 +120,10 @@ public final class ComposeRun implements DefinitionFile.Translator {
     }
 
     public boolean hasSecrets() {
- return !secrets.isEmpty();
- }
+        return !secrets.isEmpty();
+    }
 
- /** Stores the secrets of the translated file, if any. A service restarts only if a value has changed. */
+    /** Stores the secrets of the translated file, if any. A service restarts only if a value has changed. */
     public void storeSecrets() {
         for (var secret : secrets) {
             var request = ApiRequest.of(SecretApi.SET_SECRET, secret.name());

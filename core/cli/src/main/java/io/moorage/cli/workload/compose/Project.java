@@ -266,9 +266,10 @@ final class Project {
                 .put(FieldTable.MARKER, 1)
                 .put("kind", job ? "job" : "service")
                 .put("id", id);
-        inputs.now().filter(any -> job).ifPresent(now -> json.put("forgetAfter", "1d")
-                .putObject("labels")
-                .put(RUN_LABEL, now.toString()));
+        inputs.now()
+                .filter(any -> job)
+                .ifPresent(
+                        now -> json.put("forgetAfter", "1d").putObject("labels").put(RUN_LABEL, now.toString()));
         var old = job ? MissingNode.getInstance() : stored.definition(id);
         var service = new Service(key, setting, job, old, json, json.arrayNode());
         service.trace("id", setting);

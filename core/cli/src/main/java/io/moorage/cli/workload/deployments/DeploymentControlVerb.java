@@ -25,7 +25,10 @@ public abstract class DeploymentControlVerb extends ChangingVerb {
         @Option(names = "--to", paramLabel = "APPLICATION", description = "the application that gets the release")
         private Optional<String> to = Optional.empty();
 
-        @Option(names = "--var", paramLabel = "NAME=VALUE", description = "a variable of the target application; may be repeated")
+        @Option(
+                names = "--var",
+                paramLabel = "NAME=VALUE",
+                description = "a variable of the target application; may be repeated")
         private Map<String, String> variables = new TreeMap<>();
 
         @Option(names = "--prune", description = "remove the target's workloads that the release does not define")
@@ -39,7 +42,8 @@ public abstract class DeploymentControlVerb extends ChangingVerb {
         JsonNode arguments() {
             var arguments = Json.object();
             to.ifPresent(target -> arguments.put("to", Release.applicationId(target)));
-            variables.forEach((name, value) -> arguments.withObjectProperty("variables").put(name, value));
+            variables.forEach(
+                    (name, value) -> arguments.withObjectProperty("variables").put(name, value));
             return prune ? arguments.put("prune", true) : arguments;
         }
     }

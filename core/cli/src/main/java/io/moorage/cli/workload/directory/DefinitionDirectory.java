@@ -35,7 +35,8 @@ public record DefinitionDirectory(List<Definition> definitions, SkippedFiles ski
                 .filter(Files::isRegularFile)
                 .findFirst();
         try {
-            for (var path : compose.isEmpty() ? List.<Path>of() : new DefinitionFiles(Path.of(directory)).candidates()) {
+            for (var path :
+                    compose.isEmpty() ? List.<Path>of() : new DefinitionFiles(Path.of(directory)).candidates()) {
                 if (MARKER.matcher(DefinitionFiles.text(path)).find()) {
                     return Optional.empty();
                 }

@@ -185,8 +185,8 @@ public final class DefinitionFile {
                         line, "a group cannot contain the format 'moorage: 1'; write the full path in 'id'");
             }
             MixedSyntax.rejectOlderKind(object, source);
-            definitions.add(NativeSyntax.read(
-                    object, written.getOrDefault(object, MissingNode.getInstance()), file, source));
+            definitions.add(
+                    NativeSyntax.read(object, written.getOrDefault(object, MissingNode.getInstance()), file, source));
         } else if (node.path("kind").isTextual()) {
             // The output of 'moor describe -o json' wraps the definition.
             add(

@@ -206,8 +206,10 @@ public final class PartResults {
 
     /** Prints what the release has yet to change, for a command that does not wait for it. */
     public List<JsonNode> detach(String application) {
-        unannounced.values().forEach(part -> verb.say(
-                (plan(part).path("created").asBoolean() ? "Creating %s." : "Updating %s.").formatted(part.reference())));
+        unannounced
+                .values()
+                .forEach(part -> verb.say((plan(part).path("created").asBoolean() ? "Creating %s." : "Updating %s.")
+                        .formatted(part.reference())));
         parts.forEach(this::printIfUnchanged);
         verb.say("Check progress with 'moor describe %s%s'.".formatted(application, verb.sameMaster()));
         return parts.stream()
@@ -236,8 +238,7 @@ public final class PartResults {
             printIfUnchanged(part);
             report.filter(any -> !unannounced.containsKey(part.key()) && !printed.contains(part.key()))
                     .ifPresent(found -> printState(part, found));
-            results.add(report.map(found -> found.output(verb, "run"))
-                    .orElseGet(() -> identify(part)));
+            results.add(report.map(found -> found.output(verb, "run")).orElseGet(() -> identify(part)));
         }
         for (var key : Json.texts(release.json().path("pruned"))) {
             var reference = shown(key);
@@ -254,7 +255,8 @@ public final class PartResults {
             verb.say(RolloutFollower.result(report));
             RolloutFollower.printAddresses(verb, report, report);
         } else if (report.isFinite() && !differs(plan(part))) {
-            verb.say("%s %s in an earlier run%s.".formatted(report.id(), report.state(), FiniteWork.atEnd(report.json())));
+            verb.say("%s %s in an earlier run%s."
+                    .formatted(report.id(), report.state(), FiniteWork.atEnd(report.json())));
         } else if (report.json().has("result")) {
             verb.say(report.json().at("/result/summary").asText());
         } else {
@@ -283,7 +285,8 @@ public final class PartResults {
         }
         var after = plan.path("after") instanceof ObjectNode shown
                 ? shown
-                : NativeRun.complete(part.definition()).put("role", plan.path("role").asText("*"));
+                : NativeRun.complete(part.definition())
+                        .put("role", plan.path("role").asText("*"));
         cluster = cluster.or(() -> Cluster.readIfAvailable(verb.master()));
         return cluster.flatMap(known -> known.neverFitsNative(after));
     }

@@ -47,7 +47,8 @@ public record Release(WorkloadReport application, JsonNode json) {
     /** Returns whether a build or an earlier release holds back all parts. */
     public boolean waitsForJob() {
         return isAt("WAITING|READING|PREPARING")
-                && children().stream().anyMatch(child -> WorkloadReport.stateOf(child).equals("running"));
+                && children().stream()
+                        .anyMatch(child -> WorkloadReport.stateOf(child).equals("running"));
     }
 
     boolean isOnHold() {

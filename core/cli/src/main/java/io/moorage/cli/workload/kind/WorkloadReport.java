@@ -99,7 +99,8 @@ public final class WorkloadReport implements Workload {
     @Override
     public List<String> children() {
         return list("children").stream()
-                .map(child -> child.path("kind").asText() + ":" + child.path("id").asText())
+                .map(child ->
+                        child.path("kind").asText() + ":" + child.path("id").asText())
                 .toList();
     }
 
@@ -376,9 +377,8 @@ public final class WorkloadReport implements Workload {
             return;
         }
         verb.say("Scaled %s of %s to %d.".formatted(result.path("component").asText(), label(), count));
-        var after = options.detach()
-                ? client.get(id())
-                : ReportFollower.awaitReady(verb, client, id(), options.timeout());
+        var after =
+                options.detach() ? client.get(id()) : ReportFollower.awaitReady(verb, client, id(), options.timeout());
         verb.answer(after.json);
     }
 

@@ -36,7 +36,8 @@ public final class JobOutputs {
                 .filter(id -> !parts.contains("batch:" + id))
                 .toList();
         running.forEach(this::locate);
-        followed.values().forEach(job -> job.sandbox().ifPresent(sandbox -> job.output().copy(sandbox, false)));
+        followed.values()
+                .forEach(job -> job.sandbox().ifPresent(sandbox -> job.output().copy(sandbox, false)));
         followed.keySet().retainAll(running);
     }
 

@@ -58,8 +58,6 @@ public record Destination(
         if (answer.notFound() || answer.invalid() || answer.conflict()) {
             return Json.object();
         }
-        return answer.orFail("Cannot read '%s'.".formatted(id), "Retry.")
-                .json()
-                .path("definition");
+        return answer.orFail("Cannot read '%s'.".formatted(id), "Retry.").json().path("definition");
     }
 }

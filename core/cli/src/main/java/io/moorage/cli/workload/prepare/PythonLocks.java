@@ -33,7 +33,6 @@ final class PythonLocks implements Preparation {
 
     private final Map<PythonInputs, String> resolved = new HashMap<>();
 
-
     /** The fields that name an uploaded source, by directory, file and role. */
     private final Map<List<String>, ObjectNode> sources = new HashMap<>();
 
@@ -62,11 +61,12 @@ final class PythonLocks implements Preparation {
             python.put(SOURCE, bundle(source, to));
             var inputs = PythonInputs.of(python);
             var stored = stored(to);
-            stored.forEach(earlier ->
-                    resolved.putIfAbsent(PythonInputs.of(earlier), earlier.path(LOCK).asText()));
+            stored.forEach(earlier -> resolved.putIfAbsent(
+                    PythonInputs.of(earlier), earlier.path(LOCK).asText()));
             if (!resolved.containsKey(inputs) && !to.dryRun()) {
                 var earlierLock = stored.stream()
-                        .filter(earlier -> PythonInputs.of(earlier).requirements().equals(given))
+                        .filter(earlier ->
+                                PythonInputs.of(earlier).requirements().equals(given))
                         .map(earlier -> earlier.path(LOCK).asText())
                         .findFirst();
                 resolved.put(inputs, resolve(task, source, earlierLock, to));

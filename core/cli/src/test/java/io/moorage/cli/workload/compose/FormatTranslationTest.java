@@ -336,8 +336,9 @@ class FormatTranslationTest {
     }
 
     private String rejection(Service service, String origin, boolean takeOver) {
-        var failure = catchThrowable(
-                () -> translation.project().checkReplacement(service, StoredProject.source(origin), takeOver, source -> source));
+        var failure = catchThrowable(() -> translation
+                .project()
+                .checkReplacement(service, StoredProject.source(origin), takeOver, source -> source));
         return failure == null ? "" : ((FailedException) failure).why();
     }
 }

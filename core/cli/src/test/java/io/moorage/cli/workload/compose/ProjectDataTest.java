@@ -159,7 +159,9 @@ class ProjectDataTest {
     private static Optional<FailedException> replace(Translation translation, Service service, boolean takeOver) {
         return Optional.ofNullable(catchThrowableOfType(
                 FailedException.class,
-                () -> translation.project().checkReplacement(service, StoredProject.source("/a"), takeOver, source -> source)));
+                () -> translation
+                        .project()
+                        .checkReplacement(service, StoredProject.source("/a"), takeOver, source -> source)));
     }
 
     private void write(String path, String text) throws IOException {

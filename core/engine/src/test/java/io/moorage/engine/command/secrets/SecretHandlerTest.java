@@ -77,7 +77,9 @@ class SecretHandlerTest {
 
         assertThat(set(secret("s0", 1), Optional.empty())).isInstanceOf(Effect.Confirm.class);
 
-        assertThat(stored("s0").versions()).extracting(StoredSecret.Version::number).containsExactly(4, 3, 2);
+        assertThat(stored("s0").versions())
+                .extracting(StoredSecret.Version::number)
+                .containsExactly(4, 3, 2);
     }
 
     @Test
@@ -90,7 +92,9 @@ class SecretHandlerTest {
         set(secret("a", 3), Optional.empty());
         set(secret("b", 1), Optional.empty());
 
-        assertThat(stored("a").versions()).extracting(StoredSecret.Version::number).containsExactly(3);
+        assertThat(stored("a").versions())
+                .extracting(StoredSecret.Version::number)
+                .containsExactly(3);
         assertThat(stored("b").newest().number()).isEqualTo(1);
     }
 

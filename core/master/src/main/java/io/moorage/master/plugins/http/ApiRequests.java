@@ -45,9 +45,12 @@ public final class ApiRequests {
     /** Sends the request of a trusted plugin. Of its headers, only the content type is kept. */
     public CompletableFuture<Response> send(Request request) {
         return delegations
-                .actAs(Caller.of(request.caller()), authorization -> client.request(options(request, authorization))
-                        .compose(open -> open.send(Buffer.buffer(request.body().toBytes()))
-                                .compose(ApiRequests::read)))
+                .actAs(
+                        Caller.of(request.caller()),
+                        authorization -> client.request(options(request, authorization))
+                                .compose(open -> open.send(
+                                                Buffer.buffer(request.body().toBytes()))
+                                        .compose(ApiRequests::read)))
                 .toCompletionStage()
                 .toCompletableFuture();
     }

@@ -69,7 +69,8 @@ public record ArchiveRequest(ObjectNode definition, Map<String, List<String>> qu
         var names = name.split("\\.", 2);
         var field = definition.path(names[0]);
         boolean isEntry = names.length == 2;
-        if (names[0].equals(FIELD) || !(field.isMissingNode() || (isEntry && field.isObject() && !field.has(names[1])))) {
+        if (names[0].equals(FIELD)
+                || !(field.isMissingNode() || (isEntry && field.isObject() && !field.has(names[1])))) {
             throw new HttpException(
                     400, "Cannot use the parameter '%.80s': the request sets it already. Remove it.".formatted(name));
         }
@@ -92,7 +93,8 @@ public record ArchiveRequest(ObjectNode definition, Map<String, List<String>> qu
 
     /** Returns the path of the request to the kind. */
     String path() {
-        return SchedulerDescription.WORKLOADS_PATH + "/" + definition.path("kind").asText();
+        return SchedulerDescription.WORKLOADS_PATH + "/"
+                + definition.path("kind").asText();
     }
 
     String body(String bundle) {

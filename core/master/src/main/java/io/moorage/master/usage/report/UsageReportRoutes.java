@@ -69,7 +69,9 @@ public final class UsageReportRoutes implements Feature {
         routes.add(UsageApi.GET_USAGE_SERIES, withParameters(this::series));
         routes.add(SharingApi.GET_SHARE_HISTORY, withParameters(this::shares));
         routes.add(UsageApi.GET_USAGE_REPORT, withParameters((context, read) -> report(context, read, reports::hours)));
-        routes.add(UsageApi.LIST_OVERSIZED_REQUESTS, withParameters((context, read) -> report(context, read, reports::oversized)));
+        routes.add(
+                UsageApi.LIST_OVERSIZED_REQUESTS,
+                withParameters((context, read) -> report(context, read, reports::oversized)));
         routes.read(TaskApi.LIST_TASK_USAGE, new UsageRoute(table)::read);
     }
 
