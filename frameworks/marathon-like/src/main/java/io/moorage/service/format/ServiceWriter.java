@@ -106,7 +106,8 @@ public final class ServiceWriter {
     public static boolean differOnlyInRelations(AppDefinition one, AppDefinition other) {
         return !isImported(one)
                 && !isImported(other)
-                && !(one.origin().equals(other.origin()) && one.dependencies().equals(other.dependencies()))
+                && !(one.spec().options().origin().equals(other.spec().options().origin())
+                        && one.dependencies().equals(other.dependencies()))
                 && write(one.withSourceOf(other).withDependencies(other.dependencies()))
                         .toString()
                         .equals(write(other).toString());

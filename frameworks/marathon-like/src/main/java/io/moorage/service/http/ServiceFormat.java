@@ -103,7 +103,7 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
 
     @Override
     public Optional<Origin> origin(Turn turn, String id) {
-        return app(id).flatMap(app -> app.definition().origin());
+        return app(id).flatMap(app -> app.definition().spec().options().origin());
     }
 
     @Override
