@@ -9,6 +9,7 @@ import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.RejectedException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,11 @@ final class Reconciler {
 
     /** The time between calls for each child, so that a burst of changes in a large workload is seen in one call. */
     private static final Duration PAUSE_PER_CHILD = Duration.ofNanos(100_000);
+
+    /** Added for each child that waits for its submission or its dry run, because calls would otherwise hold up that queue. */
+    private static final Duration PAUSE_PER_SUBMISSION = Duration.ofMillis(2);
+
+    private static final int SHORT_QUEUE = 10;
 
     private final String id;
     private final OperatorState state;
@@ -114,8 +120,7 @@ final class Reconciler {
         }
         if (!now.isBefore(callAt) && !now.isBefore(pausedUntil)) {
             call(now, actionReports);
-            pausedUntil = now.plusMillis(
-                    PAUSE_PER_CHILD.multipliedBy(state.children().of(id).size()).toMillis());
+            pausedUntil = now.plus(pause());
         }
         if (record().removing()) {
             return advance(now, actionReports);
@@ -137,6 +142,17 @@ final class Reconciler {
                 updateAt,
                 requests.advance(record(), now),
                 sweepRequests.advance(record(), now)));
+    }
+
+    private Duration pause() {
+        var children = state.children().of(id);
+        long queued = children.stream()
+                .filter(child -> child.phase() == ChildRecord.Phase.SUBMITTING)
+                .count();
+        return PAUSE_PER_CHILD
+                .multipliedBy(children.size())
+                .plus(PAUSE_PER_SUBMISSION.multipliedBy(Math.max(0, queued + requests.openChecks() - SHORT_QUEUE)))
+                .truncatedTo(ChronoUnit.MILLIS);
     }
 
     /**

@@ -56,6 +56,13 @@ final class RequestRunner {
         wanted.forEach(request -> runs.computeIfAbsent(request, key -> new Run()));
     }
 
+    /** Returns the number of dry runs that have no outcome yet. */
+    long openChecks() {
+        return runs.entrySet().stream()
+                .filter(run -> run.getKey().isCheck() && run.getValue().outcome.isEmpty())
+                .count();
+    }
+
     List<OperatorInput.Result> results() {
         return runs.entrySet().stream()
                 .flatMap(run ->
