@@ -58,6 +58,15 @@ class ApplicationRunTest {
     }
 
     @Test
+    void shouldNameAPythonVersionThatOnlyTheProjectStates() throws IOException {
+        master.write("shop/a.yaml", "{moorage: 1, kind: service, id: a, command: serve, python: requirements.txt}");
+        master.write("shop/requirements.txt", "six");
+        master.write("shop/.python-version", "3.9");
+
+        assertThat(run("--dry-run").errors()).contains(".python-version' asks for Python 3.9");
+    }
+
+    @Test
     void shouldSendNoRequestForEachPart() throws IOException {
         master.answer("PUT application", 200, "{'submission': 3}").answer("GET batch/seed", 200, "{'id': 'seed'}");
         release("'phase': 'SUCCEEDED'");

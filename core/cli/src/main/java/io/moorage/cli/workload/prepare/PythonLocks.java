@@ -87,6 +87,13 @@ final class PythonLocks implements Preparation {
                 var source = PythonSource.read(base, file);
                 ProjectVersions.ignoredLock(source.root().resolve(source.entry()))
                         .ifPresent(to.verb()::warn);
+                if (!expand(task).has("version")) {
+                    statedPython(source)
+                            .ifPresent(python -> to.verb()
+                                    .warn(
+                                            "'%s' asks for Python %s, but the agents choose. To require that version, set 'python.version'."
+                                                    .formatted(python.file(), python.version())));
+                }
                 return Json.object()
                         .put(SOURCE, bundle(source, to))
                         .put("entry", source.entry())
@@ -154,13 +161,17 @@ final class PythonLocks implements Preparation {
         return "python-%s-%.8s".formatted(step, UUID.randomUUID());
     }
 
-    private static void warnOfOtherPython(PythonSource source, String installed, Destination to) throws IOException {
+    private static Optional<ProjectVersions.Python> statedPython(PythonSource source) throws IOException {
         var beside =
                 ProjectVersions.python(source.root().resolve(source.entry()).resolveSibling(""));
-        var stated = beside.isPresent()
+        return beside.isPresent()
                 ? beside
                 : ProjectVersions.python(source.root().resolve(source.directory()));
-        stated.filter(python -> python.minor().stream().noneMatch(minor -> installed.contains(" " + minor + ".")))
+    }
+
+    private static void warnOfOtherPython(PythonSource source, String installed, Destination to) throws IOException {
+        statedPython(source)
+                .filter(python -> python.minor().stream().noneMatch(minor -> installed.contains(" " + minor + ".")))
                 .ifPresent(python -> to.verb()
                         .warn(
                                 "'%s' asks for Python %s, but the agent chose %s. To require a version, set 'python.version' or --python-version."
