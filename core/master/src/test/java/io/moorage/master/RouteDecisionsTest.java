@@ -62,6 +62,8 @@ class RouteDecisionsTest {
             entry("/named-volumes/{name}/create", "{'sizeMib':1}"),
             entry("/named-volumes/{name}/resize", "{'sizeMib':1}"),
             entry("/secrets/{name}", "{'value':'x'}"),
+            entry("/secret-versions/{name}", "{'to':1}"),
+            entry("/bundles/from-task", "{'frameworkId':'$FRAMEWORK','taskId':'$BLUE-task','path':'x'}"),
             entry("/tokens", "{'principal':'x','ttlSeconds':60,'roles':['$BLUE']}"),
             entry("/credentials", "{'principal':'x','scope':'ingress'}"),
             entry("/revocations", "{'principal':'x'}"),
