@@ -19,6 +19,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindScheduler;
+import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -106,7 +107,14 @@ class ChildOwnershipTest {
     @Test
     void shouldFilterByAnOwnerWithMoreChildrenThanOneQueryMayNest() throws IOException {
         try (var master = start()) {
-            run(master, "bundled", "shop", "'padding': 1100");
+            // The filter takes the declared children, so it need not wait until all have been submitted.
+            submit(master, "bundled", "shop", "'padding': 1100");
+            Await.eventually(
+                    "the children are declared",
+                    () -> master.json(KINDS + "bundled/shop")
+                                    .getJsonArray("children", new JsonArray())
+                                    .size()
+                            == 1100);
 
             for (var route : List.of("history/tasks?", "logs?pattern=x&", "usage/report?", "lists/changes?")) {
                 var path = "/moorage/v1/" + route + "owner=";
