@@ -37,15 +37,7 @@ class OpenApiResponsesTest {
 
     @BeforeAll
     static void start() throws Exception {
-        up = new LocalCluster(
-                        "marathon-like",
-                        "chronos-like",
-                        "batch",
-                        "engines",
-                        "pools",
-                        "applications",
-                        "../plugins/directory-store")
-                .start("--prices", "cpus=0.5,currency=USD");
+        up = new LocalCluster().start("--prices", "cpus=0.5,currency=USD");
         api = new OpenApiClient(up);
         submitWork();
         var task = awaitTask("workload=tiny&status=running");
@@ -85,6 +77,7 @@ class OpenApiResponsesTest {
         api.call("PUT", "/quota/shop", "{'guarantees':{'cpus':0.1},'limits':{'cpus':4}}");
         api.call("POST", "/tokens", "{'principal':'ann','ttlSeconds':600,'roles':['shop'],'readOnly':true}");
         api.call("POST", "/named-volumes/ray/create", "{'sizeMib':8}");
+        api.call("PUT", "/secrets/ray", "{'value':'x'}");
         api.call("PUT", "/weights/shop", "{'weight':2}");
         api.call("PUT", "/priorities/shop", "{'priority':5,'preemptible':false}");
         api.call("POST", "/agents/" + agentId + "/reserve", """
@@ -207,7 +200,7 @@ class OpenApiResponsesTest {
     @Test
     void shouldDocumentEveryPrefixAndMethodOfThePlugins() throws Exception {
         var documented = pluginPaths().stream().map(path -> ROOT + path).toList();
-        assertThat(api.get("/plugins").get("plugins")).hasSize(5);
+        assertThat(api.get("/plugins").get("plugins")).hasSize(6);
         for (var plugin : api.get("/plugins").get("plugins")) {
             plugin.get("paths")
                     .valueStream()
