@@ -95,6 +95,7 @@ components:
       properties:
         running: {type: integer}
         unhealthy: {type: integer}
+        owner: {type: string, description: 'The workload that owns it, as KIND:ID.'}
         provider: {type: string, description: Of a node pool.}
         min: {type: integer}
         max: {type: integer}
