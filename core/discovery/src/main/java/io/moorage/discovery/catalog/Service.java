@@ -66,6 +66,21 @@ public record Service(
      */
     public record HostRoute(String host, String path, String strip, String tlsSecret, boolean redirect) {}
 
-    /** The address of one instance's port. The key identifies the instance in reports to the master. */
-    public record Backend(String key, String host, int port) {}
+    /**
+     * The address of one instance's port.
+     *
+     * @param key identifies the instance in reports to the master
+     * @param release the instance's configuration version; empty for a kind without versions
+     * @param http2 whether the instance expects HTTP/2 without TLS
+     */
+    public record Backend(
+            String key,
+            String host,
+            int port,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String release,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) boolean http2) {
+        public Backend(String key, String host, int port) {
+            this(key, host, port, "", false);
+        }
+    }
 }

@@ -219,6 +219,7 @@ final class Exchange {
         if (head.status().code() == 101) {
             lease.responded(101);
             ForwardedHeaders.upgrade(response.headers());
+            lease.addHeaders(response.headers());
             client.write(response);
             var channel = Objects.requireNonNull(instance).upgrade();
             instance = null;
@@ -242,6 +243,7 @@ final class Exchange {
         body = sized ? Body.SIZED : request.http11() ? Body.CHUNKED : Body.UNTIL_CLOSE;
         clientReusable = request.keepAlive() && requestSent && body != Body.UNTIL_CLOSE && !request.webSocket();
         ForwardedHeaders.removeHopByHop(headers);
+        lease.addHeaders(headers);
         if (body == Body.CHUNKED) {
             headers.set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
         }

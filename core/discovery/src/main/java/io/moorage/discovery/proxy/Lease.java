@@ -1,6 +1,7 @@
 package io.moorage.discovery.proxy;
 
 import io.moorage.discovery.catalog.Service;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -20,6 +21,9 @@ interface Lease {
 
     /** Notes that the response has begun, or that the connection is open. */
     default void responded(int status) {}
+
+    /** Adds the proxy's own headers to the response of the current instance. */
+    default void addHeaders(HttpHeaders response) {}
 
     /** Ends the lease. It may be called several times. */
     void release();

@@ -37,10 +37,20 @@ record CatalogEntry(
         List<Backend> ofPort(int index);
     }
 
-    /** The address of one instance's port. The key identifies the instance in the proxies' reports. */
-    record Backend(String key, String host, int port, long weight) {
+    /**
+     * The address of one instance's port.
+     *
+     * @param key identifies the instance in the proxies' reports
+     * @param release its configuration version; empty for a kind without versions
+     * @param http2 whether it expects HTTP/2, which an update may change together with the program
+     */
+    record Backend(String key, String host, int port, String release, boolean http2, long weight) {
         ObjectNode addTo(ArrayNode json) {
-            return json.addObject().put("key", key).put("host", host).put("port", port);
+            var written = json.addObject().put("key", key).put("host", host).put("port", port);
+            if (!release.isEmpty()) {
+                written.put("release", release);
+            }
+            return http2 ? written.put("http2", true) : written;
         }
     }
 
@@ -83,6 +93,8 @@ record CatalogEntry(
                                 InstanceAddress.key(address.instance()),
                                 endpoint.host(),
                                 endpoint.number(),
+                                address.instance().configVersion().toString(),
+                                endpoint.port().exposure().proxy().http2(),
                                 weights.applyAsLong(address))));
             }
             return backends;

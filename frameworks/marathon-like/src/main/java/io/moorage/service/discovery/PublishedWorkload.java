@@ -78,7 +78,12 @@ record PublishedWorkload(RoutesPublished.Entry published, List<String> granted) 
                 claims().stream().map(Claim::route).toList(),
                 () -> index -> workload.ports().get(index).addresses().stream()
                         .map(address -> new CatalogEntry.Backend(
-                                Integer.toHexString(address.hashCode()), address.host(), address.port(), 1))
+                                Integer.toHexString(address.hashCode()),
+                                address.host(),
+                                address.port(),
+                                "",
+                                networking.exposure(index).proxy().http2(),
+                                1))
                         .toList());
     }
 
