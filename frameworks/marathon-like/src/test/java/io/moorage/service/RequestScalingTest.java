@@ -303,8 +303,9 @@ class RequestScalingTest extends RequestScenario {
     @Test
     void shouldReportTotalsAndLatencyAndKeepTheTotalsAcrossAFailover() {
         deploy("web");
-        report(
-                "{'id':'/web','peak':1,'requests':100,'errors':3,'rejected':2,'rejectedFor':'queue','latencyMicros':[[2000,90],[50000,8]]}");
+        count(
+                1,
+                "{'id':'/web','requests':100,'errors':3,'rejected':2,'rejectedFor':'queue','latencyMicros':[[2000,90],[50000,8]]}");
 
         var requests = state("web").get("requests");
         assertThat(requests.get("latencyMillis")).hasToString("{\"p50\":2.0,\"p95\":50.0,\"p99\":50.0}");

@@ -49,6 +49,12 @@ abstract class RequestScenario extends FormatScenario {
         send("PUT", PROXY + "/load", "{'services':[%s]}".formatted(service), 204);
     }
 
+    /** Sends a numbered report of what the proxy has counted. */
+    void count(long sequence, String samples) {
+        var report = "{'services':[],'traffic':[{'sequence':%d,'samples':[%s]}]}";
+        send("PUT", PROXY + "/load", report.formatted(sequence, samples), 204);
+    }
+
     void silence() {
         loads.clear();
     }

@@ -25,9 +25,9 @@ record RequestReport(ScaledService service, Instant now) {
                 .put("rejected", stats.count("rejected"))
                 .put("running", load.running())
                 .put("waiting", load.waiting());
-        PERCENTILES.forEach(percent -> stats.latency(percent / 100.0, now)
-                .ifPresent(
-                        time -> requests.withObjectProperty("latencyMillis").put("p" + percent, time.toNanos() / 1e6)));
+        var latency = service.latency(now);
+        PERCENTILES.forEach(percent -> latency.percentileMillis(percent)
+                .ifPresent(millis -> requests.withObjectProperty("latencyMillis").put("p" + percent, millis)));
         json.put("asleep", service.asleep().isPresent())
                 .put(
                         "asleepSeconds",
@@ -109,11 +109,10 @@ record RequestReport(ScaledService service, Instant now) {
                 "cold_start_seconds",
                 "The duration of the last cold start.",
                 stats.count("lastColdStartMillis") / 1e3));
-        PERCENTILES.forEach(percent -> stats.latency(percent / 100.0, now)
-                .ifPresent(time -> add.accept(Metric.gauge(
-                                "request_seconds",
-                                "Time until the response began, over 5 minutes.",
-                                time.toNanos() / 1e9)
+        var latency = service.latency(now);
+        PERCENTILES.forEach(percent -> latency.percentileMillis(percent)
+                .ifPresent(millis -> add.accept(Metric.gauge(
+                                "request_seconds", "Time until the response began, over 5 minutes.", millis / 1e3)
                         .withLabel("quantile", Double.toString(percent / 100.0)))));
         saved().forEach((resource, hours) -> add.accept(Metric.counter(
                         "saved_hours_total", "Resource-hours of one instance during sleep; mem is in GiB.", hours)

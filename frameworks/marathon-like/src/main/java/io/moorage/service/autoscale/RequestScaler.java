@@ -13,6 +13,7 @@ import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
+import io.moorage.service.traffic.Sample;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -101,7 +102,7 @@ public final class RequestScaler implements EngineListener {
         });
     }
 
-    /** Takes a proxy's report of one service, which has a {@link Load} and the counts since its previous report. */
+    /** Takes a proxy's report of one service, which has a {@link Load}. */
     public void reportRequests(Turn turn, String source, AppId app, JsonNode report) {
         report(
                 turn,
@@ -111,9 +112,14 @@ public final class RequestScaler implements EngineListener {
                         report.path("running").asInt(),
                         report.path("waiting").asInt(),
                         report.path("peak").asInt()));
-        service(turn, app)
-                .filter(service -> service.stats.add(report, turn.now()))
-                .ifPresent(service -> stats.storeLater(app));
+    }
+
+    /** Adds a proxy's counts to the stored totals of an app, if it follows requests. */
+    public void count(Turn turn, AppId app, Sample sample) {
+        service(turn, app).ifPresent(service -> {
+            service.stats.add(sample, turn.now());
+            stats.storeLater(app);
+        });
     }
 
     /** Adds what proxies need for holding an app's requests to its entry in the catalog. */

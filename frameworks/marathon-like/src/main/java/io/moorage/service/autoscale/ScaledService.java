@@ -11,6 +11,7 @@ import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.Autoscale;
 import io.moorage.service.model.RequestScale;
+import io.moorage.service.traffic.Latency;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,6 +52,10 @@ final class ScaledService {
 
     RequestScale settings() {
         return policy().requests().orElseThrow();
+    }
+
+    Latency latency(Instant now) {
+        return engine.state().traffic().latency(id, now);
     }
 
     Role role() {

@@ -52,6 +52,7 @@ public final class Discovery {
     private final Revisions revisions;
     private final Proxies proxies;
     private final PublishedWorkloads published;
+    private final TrafficReports trafficReports;
     private final ForwardedConnections connections = new ForwardedConnections();
     private final Withdrawals withdrawals;
     private final Set<AppId> held = new TreeSet<>();
@@ -70,6 +71,8 @@ public final class Discovery {
         engine.state().listen(revisions);
         published = new PublishedWorkloads(engine.state(), revisions, proxies, storedRoutes);
         this.scaler = scaler;
+        trafficReports = new TrafficReports(engine, scaler, published);
+        engine.state().listen(trafficReports);
         scaler.connect(revisions::changed, proxies::allReportLoad);
         withdrawals = new Withdrawals(engine, connections, masterAwaitsWithdrawals);
         engine.holdKills(
@@ -164,6 +167,7 @@ public final class Discovery {
 
     public void settle(Turn turn) {
         proxies.settle(turn);
+        engine.state().traffic().expire(turn.now());
     }
 
     /** Decides the routes of other kinds, once the apps have settled. Returns the apps for which {@link #isRouted} may have changed. */
@@ -230,6 +234,7 @@ public final class Discovery {
                     .ifPresent(app -> scaler.reportRequests(turn, KEY + proxy, app.id(), service));
             published.reportRequests(turn, service);
         }
+        json.path("traffic").forEach(report -> trafficReports.add(turn, proxy, report));
         return Answer.empty(204);
     }
 

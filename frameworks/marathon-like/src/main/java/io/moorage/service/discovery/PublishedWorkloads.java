@@ -202,6 +202,7 @@ final class PublishedWorkloads implements EngineListener {
         unreported.add(name);
         if (before.isPresent() && sameRole.isEmpty()) {
             revisions.removed(PublishedWorkload.catalogId(name)); // for the callers of its old role
+            state.traffic().remove(PublishedWorkload.catalogId(name));
         }
         if (!before.equals(Optional.of(held))) {
             revisions.changed(PublishedWorkload.catalogId(name));
@@ -228,6 +229,7 @@ final class PublishedWorkloads implements EngineListener {
         waiting.remove(name);
         unreported.remove(name);
         useReportedAt.remove(name);
+        state.traffic().remove(PublishedWorkload.catalogId(name));
     }
 
     private void index(PublishedWorkload held) {

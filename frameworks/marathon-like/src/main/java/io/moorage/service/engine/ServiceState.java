@@ -15,6 +15,7 @@ import io.moorage.service.engine.stored.StateCodec;
 import io.moorage.service.engine.stored.StateKey;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;
+import io.moorage.service.traffic.Traffic;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.RoleUse;
@@ -66,6 +67,7 @@ public final class ServiceState {
     private final SharedAppParts parts = new SharedAppParts();
     private final RoleUse roles = new RoleUse();
     private final RouteOwners routes = new RouteOwners();
+    private final Traffic traffic = new Traffic();
     private final Set<AppId> touched = new TreeSet<>();
     /** The roles of deleted apps that are still stopping. After a failover, tenants no longer see those. */
     private final Map<AppId, Role> deletedRoles = new HashMap<>();
@@ -107,6 +109,10 @@ public final class ServiceState {
 
     public RouteOwners routes() {
         return routes;
+    }
+
+    public Traffic traffic() {
+        return traffic;
     }
 
     public VolumeLosses losses() {
