@@ -33,22 +33,53 @@ public final class BoundedBody {
     /** Reads a body that may be binary. */
     public static void readBytes(Vertx vertx, HttpServerRequest request, int bytesMax, Consumer<Buffer> reader) {
         var body = Buffer.buffer();
+        receive(vertx, request, bytesMax, body::appendBuffer, () -> reader.accept(body));
+    }
+
+    /** Passes a body on in chunks and keeps none. One that announces too many bytes is not read. */
+    public static void stream(
+            Vertx vertx, HttpServerRequest request, int bytesMax, Consumer<Buffer> chunks, Runnable onEnd) {
+        var announced = request.getHeader("content-length");
+        // Netty has rejected what is not a number.
+        if (announced != null && Long.parseLong(announced) > bytesMax) {
+            refuse(vertx, request, bytesMax);
+        } else {
+            receive(vertx, request, bytesMax, chunks, onEnd);
+        }
+    }
+
+    /** Responds with an error before the body has ended, and closes the connection. */
+    public static void refuse(Vertx vertx, HttpServerRequest request, int status, String sentence) {
+        request.response().putHeader("connection", "close");
+        answer(request, status, sentence);
+        // Closing at once would take the answer from a sender that is still sending.
+        vertx.setTimer(DRAIN_MILLIS, timer -> request.connection().close());
+    }
+
+    private static void refuse(Vertx vertx, HttpServerRequest request, int bytesMax) {
+        refuse(vertx, request, 413, "The request body must be at most %d bytes.".formatted(bytesMax));
+    }
+
+    private static void receive(
+            Vertx vertx, HttpServerRequest request, int bytesMax, Consumer<Buffer> chunks, Runnable onEnd) {
+        var received = new long[1];
         var over = new boolean[1];
         request.exceptionHandler(error -> over[0] = true);
         request.handler(chunk -> {
             if (over[0]) {
                 return;
             }
-            if (body.length() + chunk.length() > bytesMax) {
+            received[0] += chunk.length();
+            if (received[0] > bytesMax) {
                 over[0] = true;
                 refuse(vertx, request, bytesMax);
             } else {
-                body.appendBuffer(chunk);
+                chunks.accept(chunk);
             }
         });
         request.endHandler(nothing -> {
             if (!over[0]) {
-                reader.accept(body);
+                onEnd.run();
             }
         });
         if (CONTINUE.equalsIgnoreCase(request.getHeader("expect"))) {
@@ -61,13 +92,6 @@ public final class BoundedBody {
                 .flatMap(Encoding::ofContentType)
                 .filter(encoding -> encoding == Encoding.PROTOBUF)
                 .isPresent();
-    }
-
-    private static void refuse(Vertx vertx, HttpServerRequest request, int bytesMax) {
-        request.response().putHeader("connection", "close");
-        answer(request, 413, "The request body must be at most %d bytes.".formatted(bytesMax));
-        // Closing at once would take the answer from a sender that is still sending.
-        vertx.setTimer(DRAIN_MILLIS, timer -> request.connection().close());
     }
 
     private static void answer(HttpServerRequest request, int status, String sentence) {

@@ -136,6 +136,8 @@ import io.moorage.master.volumes.VolumeRoutes;
 import io.moorage.master.volumes.named.DrainPlanRoute;
 import io.moorage.master.volumes.named.NamedVolumeRoutes;
 import io.moorage.master.volumes.named.VolumeViews;
+import io.moorage.master.webhooks.SyncAction;
+import io.moorage.master.webhooks.WebhookRoutes;
 import io.moorage.master.zookeeper.LeaderPublication;
 import io.moorage.protocol.Operation;
 import io.moorage.trust.MasterTrust;
@@ -598,6 +600,11 @@ final class MasterFeatures {
                         Clock.systemUTC()),
                 new AccessRoute(loop, authority, context.gate()),
                 new RightsRoute(plugins.host()),
+                new WebhookRoutes(
+                        context,
+                        secrets.cipher(),
+                        new SyncAction(plugins.host(), plugins.responses(), authority),
+                        () -> settings.get().publicUrl()),
                 new MembershipRoutes(membership, loop, secrets.exchange(), stores::lossesWith),
                 new BackupRoutes(context, resources.data().plugins(), backupKeys(), workloads, volumes),
                 storeBackups,

@@ -74,6 +74,8 @@ class EveryRouteTest {
             // Its ticket comes from an authorized request.
             ExecFrame.PATH,
             LinkProtocol.TRANSFER_PATH,
+            // It needs a signature.
+            "/moorage/v1/hooks/x/x",
             // They need a grant.
             "/moorage/v1/store/objects/x",
             "/moorage/v1/store/snapshots/x",

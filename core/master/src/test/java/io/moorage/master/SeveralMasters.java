@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.Await;
@@ -17,13 +18,13 @@ import java.util.stream.Stream;
 final class SeveralMasters implements AutoCloseable {
     private final Path data;
     private final List<MasterAddress> places;
-    private final Function<MasterAddress, Map<String, TestFramework>> plugins;
+    private final Function<MasterAddress, Map<String, ? extends SchedulerFactory>> plugins;
     private final UnaryOperator<MasterConfig> more;
     private final Map<MasterAddress, RunningMaster> running = new LinkedHashMap<>();
 
     /** @param plugins of each, for they share nothing */
     SeveralMasters(
-            Path data, Function<MasterAddress, Map<String, TestFramework>> plugins, UnaryOperator<MasterConfig> more)
+            Path data, Function<MasterAddress, Map<String, ? extends SchedulerFactory>> plugins, UnaryOperator<MasterConfig> more)
             throws IOException {
         this.data = data;
         this.plugins = plugins;

@@ -193,6 +193,7 @@ class OpenApiResponsesTest {
         assertThat(api.check("GET", "/lists/tasks?sort=color", "").statusCode()).isEqualTo(400);
         assertThat(api.check("POST", "/batch", "{\"cpus\":-1}").statusCode()).isEqualTo(422);
         assertThat(api.check("POST", "/workloads/engine", "{}").statusCode()).isEqualTo(422);
+        assertThat(api.check("POST", "/hooks/service/web", "{}").statusCode()).isEqualTo(403);
 
         assertThat(api.violations).isEmpty();
     }

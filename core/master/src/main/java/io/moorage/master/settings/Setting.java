@@ -32,6 +32,12 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             "72",
             "number of backups to keep; only a new backup displaces an old one");
 
+    static final Setting<URI> PUBLIC_URL = new Setting<>(
+            "public-url",
+            SettingType.BASE_URL,
+            "none",
+            "where browsers and git servers reach the masters, for webhooks and links to the console");
+
     static final Setting<OperatorWebhook> ALERT_WEBHOOK = new Setting<>(
             "alert-webhook",
             SettingType.WEBHOOK,
@@ -166,7 +172,7 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             "1.3",
             "oldest TLS version that HTTPS clients may use");
     public static final Setting<URI> OIDC_ISSUER =
-            new Setting<>("oidc-issuer", SettingType.ISSUER, "none", "the OpenID Connect provider for single sign-on");
+            new Setting<>("oidc-issuer", SettingType.BASE_URL, "none", "the OpenID Connect provider for single sign-on");
     static final Setting<String> OIDC_CLIENT_ID =
             new Setting<>("oidc-client-id", SettingType.line("ID"), "none", "the cluster's client ID at the provider");
     static final Setting<String> OIDC_CLIENT_SECRET = new Setting<>(
@@ -235,6 +241,7 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             STORE_SETTINGS,
             BACKUP_INTERVAL,
             BACKUP_KEEP,
+            PUBLIC_URL,
             ALERT_WEBHOOK,
             ALERT_AFTER,
             ACME_DIRECTORY,

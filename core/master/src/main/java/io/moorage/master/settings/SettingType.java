@@ -58,7 +58,7 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
                     .filter(url ->
                             "https".equals(url.getScheme()) && url.getHost() != null && url.getUserInfo() == null));
 
-    static final SettingType<URI> ISSUER = new SettingType<>(
+    static final SettingType<URI> BASE_URL = new SettingType<>(
             "URL",
             "an https URL without user info, query or fragment; http is allowed only on loopback",
             text -> Optional.of(URI.create(text)).filter(OidcConfig::isIssuer));

@@ -179,6 +179,11 @@ public final class Settings {
         return new BackupSchedule(get(Setting.BACKUP_INTERVAL), get(Setting.BACKUP_KEEP));
     }
 
+    /** Returns the URL without a final slash. */
+    public Optional<String> publicUrl() {
+        return find(Setting.PUBLIC_URL).map(url -> url.toString().replaceFirst("/+$", ""));
+    }
+
     public Optional<AlertConfig> alerts() {
         return find(Setting.ALERT_WEBHOOK).map(webhook -> new AlertConfig(webhook, get(Setting.ALERT_AFTER)));
     }

@@ -35,6 +35,7 @@ import io.moorage.protocol.api.TaskApi;
 import io.moorage.protocol.api.TokenApi;
 import io.moorage.protocol.api.UsageApi;
 import io.moorage.protocol.api.VolumeApi;
+import io.moorage.protocol.api.WebhookApi;
 import io.moorage.protocol.api.WorkloadApi;
 import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
@@ -83,7 +84,10 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
                             RulesApi.class,
                             SettingsApi.class)),
             new ApiArea("backup", "Backup and restore", List.of(BackupApi.class)),
-            new ApiArea("workloads", "Workloads of every kind", List.of(WorkloadApi.class, BundleApi.class)),
+            new ApiArea(
+                    "workloads",
+                    "Workloads of every kind",
+                    List.of(WorkloadApi.class, BundleApi.class, WebhookApi.class)),
             new ApiArea("store", "The store of bundles, logs and outputs", List.of(StoreApi.class)),
             new ApiArea("batch", "Batch jobs and workflows", List.of()),
             new ApiArea("lists", "Paged lists for the console", List.of(ListApi.class)),
