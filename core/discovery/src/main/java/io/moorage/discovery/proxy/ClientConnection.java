@@ -2,7 +2,6 @@ package io.moorage.discovery.proxy;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.handler.codec.http.HttpContent;
@@ -14,46 +13,28 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The HTTP connection of a client. It serves requests one after the other, and reads only what it can pass on. */
+/** The HTTP/1 connection of a client. It serves requests one after the other, and reads only what it can pass on. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
-final class ClientConnection extends ChannelInboundHandlerAdapter {
+final class ClientConnection extends ClientSide {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
     /** Reading stops at this many waiting message parts; those of the current buffer still follow. */
     private static final int QUEUED_MAX = 4;
 
-    /** Closing with unread input would reset the connection, and the client could lose the response. */
-    private static final long LINGER_MILLIS = 2_000;
-
-    /** A busy client learns from its next response that the connection closes, so no request is lost. */
-    private static final long DRAIN_IDLE_MILLIS = 1_000;
-
     /** A client that has closed its half has usually left, and must not keep its place in a queue. */
     private static final long HALF_CLOSED_WAIT_MILLIS = 500;
 
-    private final Channel channel;
-    private final ForwardedHeaders.Client client;
-    private final Router router;
-    private final ConnectionPool pool;
     private final ProxyConfig.Timeouts timeouts;
-    private final RequestLog log;
     private final HttpCodecs.RequestDecoder decoder = new HttpCodecs.RequestDecoder();
     private final HttpCodecs.ResponseEncoder encoder = new HttpCodecs.ResponseEncoder();
     private final Queue<Object> queue = new ArrayDeque<>();
-    private @Nullable Exchange exchange;
-    private RequestLog.@Nullable Entry logged;
     private State state = State.OPEN;
     private boolean first = true;
     private boolean inputClosed;
     private boolean draining;
-    private boolean advancing;
-    private boolean advanceAgain;
-    private long idleMillis;
     private long headMillis;
 
     private enum State {
@@ -62,31 +43,33 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         CLOSING,
         /** It has been sent; the proxy waits for the client to close. */
         LINGERING,
-        /** Closed, or handed to a {@link Tunnel}. */
+        /** Closed, or handed to a {@link Tunnel} or an {@link Http2ClientConnection}. */
         ENDED
     }
 
-    ClientConnection(
-            Channel channel,
-            ForwardedHeaders.Client client,
-            Router router,
-            ConnectionPool pool,
-            ProxyConfig.Timeouts timeouts,
-            RequestLog log) {
-        this.log = log;
-        this.channel = channel;
-        this.client = client;
-        this.router = router;
-        this.pool = pool;
-        this.timeouts = timeouts;
+    ClientConnection(Channel channel, Setup setup) {
+        super(channel, setup);
+        timeouts = setup.timeouts();
     }
 
     void install() {
-        channel.pipeline().addLast(decoder, encoder, this);
-        if (client.tls()) {
+        channel.pipeline().addLast(new Http2Preface(this::switchToHttp2), decoder, encoder, this);
+        if (setup.client().tls()) {
             channel.pipeline()
                     .addFirst(
                             new CloseNotifyDelay(() -> !decoder.inMessage() && (exchange != null || !queue.isEmpty())));
+        }
+    }
+
+    private void switchToHttp2() {
+        if (state == State.OPEN) {
+            state = State.ENDED;
+            channel.pipeline().remove(decoder).remove(encoder).remove(this);
+            var connection = new Http2ClientConnection(channel, setup);
+            connection.install();
+            if (draining) {
+                connection.drain();
+            }
         }
     }
 
@@ -96,21 +79,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             ReferenceCountUtil.release(message);
         } else if (queue.add(message) && queue.size() >= QUEUED_MAX) {
             channel.config().setAutoRead(false);
-        }
-    }
-
-    @Override
-    public void channelReadComplete(ChannelHandlerContext context) {
-        advance();
-    }
-
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-        if (channel.isWritable()) {
-            if (exchange != null) {
-                exchange.clientWritable();
-            }
-            progress();
         }
     }
 
@@ -139,35 +107,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("The connection of {} failed.", client.address(), cause);
+        LOG.debug("The connection of {} failed.", setup.client().address(), cause);
         leave(State.ENDED);
         channel.close();
     }
 
-    /** Restarts the timeouts and continues with the waiting input. */
-    void progress() {
-        idleMillis = 0;
-        advance();
-    }
-
-    /** Writes and callbacks of an exchange lead back here, so a nested call only repeats the outer one. */
-    private void advance() {
-        advanceAgain = true;
-        if (advancing) {
+    @Override
+    void consumeInput() {
+        if (state != State.OPEN) {
             return;
         }
-        advancing = true;
-        try {
-            while (advanceAgain && state == State.OPEN) {
-                advanceAgain = false;
-                consumeQueue();
-            }
-        } finally {
-            advancing = false;
-        }
-    }
-
-    private void consumeQueue() {
         while (!queue.isEmpty() && (exchange == null ? channel.isWritable() : exchange.acceptsBody())) {
             idleMillis = 0;
             var message = queue.remove();
@@ -200,21 +149,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         first = false;
         headMillis = 0;
         encoder.expect(request.method().equals(HttpMethod.HEAD));
-        var entry = new RequestLog.Entry(client.address());
-        logged = entry;
-        entry.method = request.method().name();
-        RequestHead head = null;
-        try {
-            head = RequestHead.of(request);
-            entry.host = head.host();
-            entry.uri = head.uri();
-            exchange = new Exchange(this, head, router.route(head, client, entry), pool);
-            exchange.start(wasFirst);
-        } catch (Rejection rejection) {
-            ReferenceCountUtil.release(request);
-            boolean reusable = head != null && head.keepAlive() && !head.hasBody() && !head.webSocket();
-            reject(rejection, reusable, head == null || head.http11());
-        }
+        begin(request, wasFirst, false);
     }
 
     private void tick() {
@@ -249,23 +184,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private boolean isWaiting() {
-        return exchange != null && exchange.waiting();
-    }
-
-    Executor loop() {
-        return channel.eventLoop();
-    }
-
-    void restartTimeouts() {
-        idleMillis = 0;
-    }
-
-    boolean isWritable() {
-        return channel.isWritable();
-    }
-
-    /** Returns whether the connection stays open after this response, which it also tells the client. */
+    @Override
     boolean writeHead(HttpResponse response, boolean reusable, boolean http11) {
         boolean staysOpen = reusable && !draining;
         if (!staysOpen) {
@@ -274,38 +193,26 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
         }
         write(response);
-        if (logged != null) {
-            logged.status = response.status().code();
-        }
+        logStatus(response.status().code());
         return staysOpen;
     }
 
-    void logFailure(String cause) {
-        if (logged != null) {
-            logged.cause = cause;
+    @Override
+    void cutShort(Rejection cause, boolean endsWithConnection) {
+        if (endsWithConnection) {
+            reset();
+        } else {
+            exchangeEnded(false);
         }
     }
 
-    private void logRequest() {
-        if (logged != null) {
-            log.add(logged);
-            logged = null;
-        }
+    @Override
+    boolean leaveToClient(boolean refused) {
+        exchangeEnded(false);
+        return true;
     }
 
-    void write(Object part) {
-        idleMillis = 0;
-        channel.write(part, channel.voidPromise());
-    }
-
-    void flush() {
-        channel.flush();
-    }
-
-    void reject(Rejection rejection, boolean reusable, boolean http11) {
-        exchangeEnded(writeHead(rejection.response(), reusable, http11));
-    }
-
+    @Override
     void exchangeEnded(boolean staysOpen) {
         exchange = null;
         logRequest();
@@ -319,13 +226,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Continues as a WebSocket, beginning with the bytes that the client sent early. */
+    /** Begins with the bytes that the client sent early. */
+    @Override
     void upgrade(Channel instance, Lease lease) {
         exchange = null;
         state = State.ENDED;
-        if (logged != null) {
-            logged.status = 101;
-        }
+        logStatus(101);
         logRequest();
         channel.pipeline().remove(this).remove(encoder);
         while (!queue.isEmpty()) {
@@ -334,19 +240,15 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         Tunnel.join(channel, instance, lease, timeouts, inputClosed);
     }
 
-    void reset() {
+    private void reset() {
         leave(State.ENDED);
         Sockets.reset(channel);
     }
 
     private void leave(State next) {
         state = next;
-        logRequest();
         idleMillis = 0;
-        if (exchange != null) {
-            exchange.abort();
-            exchange = null;
-        }
+        abandonExchange();
         while (!queue.isEmpty()) {
             ReferenceCountUtil.release(queue.remove());
         }

@@ -19,7 +19,7 @@ final class ConnectionPool {
     private final Connector connector;
     private final Map<Service.Backend, Deque<Idle>> idle = new HashMap<>();
 
-    private record Idle(InstanceConnection connection, long sinceNanos) {}
+    private record Idle(InstanceSide connection, long sinceNanos) {}
 
     ConnectionPool(EventLoop loop, Connector connector) {
         this.connector = connector;
@@ -27,27 +27,32 @@ final class ConnectionPool {
                 this::expire, Listener.TICK_MILLIS, Listener.TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    Optional<InstanceConnection> take(Service.Backend backend) {
+    Optional<InstanceSide> take(Service.Backend backend) {
         var waiting = idle.get(backend);
         while (waiting != null && !waiting.isEmpty()) {
             var connection = waiting.removeLast().connection();
-            if (connection.channel.isActive()) {
+            if (connection.isActive()) {
                 return Optional.of(connection);
             }
+            connection.close();
         }
         return Optional.empty();
     }
 
     /** Opens a connection. It replaces an idle one, so that requests which reuse none do not fill the pool. */
-    void open(Service.Backend backend, Consumer<InstanceConnection> connected, Consumer<String> failed) {
-        take(backend).ifPresent(InstanceConnection::close);
+    void open(Service.Backend backend, Consumer<InstanceSide> connected, Consumer<String> failed) {
+        take(backend).ifPresent(InstanceSide::close);
+        Consumer<InstanceSide> returned = free -> put(backend, free);
         connector.connect(
                 backend,
-                channel -> connected.accept(new InstanceConnection(channel, free -> put(backend, free)).install()),
+                channel -> connected.accept(
+                        backend.http2()
+                                ? new Http2InstanceConnection(channel, returned).install()
+                                : new InstanceConnection(channel, returned).install()),
                 failed);
     }
 
-    private void put(Service.Backend backend, InstanceConnection connection) {
+    private void put(Service.Backend backend, InstanceSide connection) {
         idle.computeIfAbsent(backend, key -> new ArrayDeque<>()).addLast(new Idle(connection, System.nanoTime()));
     }
 

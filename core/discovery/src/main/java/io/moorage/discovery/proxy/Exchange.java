@@ -1,6 +1,7 @@
 package io.moorage.discovery.proxy;
 
 import io.moorage.discovery.catalog.Service;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -16,7 +17,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Streams one request to an instance, and its response back. Confined to the event loop. */
+/**
+ * Streams one request to an instance, and its response back. Both sides present HTTP/1.1 messages, whatever their protocol.
+ * Confined to the event loop.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write ends the connection, which its handler reports.
 final class Exchange {
     /** A client that closed its half has usually left, which only a write can reveal. */
@@ -25,11 +29,11 @@ final class Exchange {
     /** The silence after which the proxy passes on a half-close, or sends status 100 in place of the instance. */
     private static final long GRACE_MILLIS = 500;
 
-    private final ClientConnection client;
+    private final ClientSide client;
     private final RequestHead request;
     private final Lease lease;
     private final ConnectionPool pool;
-    private @Nullable InstanceConnection instance;
+    private @Nullable Attempt instance;
 
     /** The informational response whose end the decoder has yet to report. */
     private @Nullable HttpResponse interim;
@@ -52,6 +56,9 @@ final class Exchange {
     private boolean halfClosePassed;
     private boolean done;
 
+    /** @param channel takes the request, and applies back pressure to the response */
+    private record Attempt(InstanceSide connection, Channel channel) {}
+
     /** How the client recognizes the end of the response. */
     private enum Body {
         NOT_STARTED,
@@ -60,7 +67,7 @@ final class Exchange {
         UNTIL_CLOSE
     }
 
-    Exchange(ClientConnection client, RequestHead request, Lease lease, ConnectionPool pool) {
+    Exchange(ClientSide client, RequestHead request, Lease lease, ConnectionPool pool) {
         this.client = client;
         this.request = request;
         this.lease = lease;
@@ -90,12 +97,14 @@ final class Exchange {
         if (request.authority().isEmpty()) {
             request.message().headers().set(HttpHeaderNames.HOST, address(backend));
         }
-        var pooled = mayReuse ? pool.take(backend) : Optional.<InstanceConnection>empty();
+        // A server that accepts WebSockets beside HTTP/2 does so with HTTP/1.
+        var address = request.webSocket() ? new Service.Backend(backend.key(), backend.host(), backend.port()) : backend;
+        var pooled = mayReuse ? pool.take(address) : Optional.<InstanceSide>empty();
         if (pooled.isPresent()) {
             send(pooled.get());
             return;
         }
-        pool.open(backend, this::send, cause -> {
+        pool.open(address, this::send, cause -> {
             noteFailure("did not accept the connection (%s)".formatted(cause));
             lease.failed();
             if (!done) {
@@ -112,16 +121,16 @@ final class Exchange {
         failure = "The instance at %s %s.".formatted(address(Objects.requireNonNull(target)), cause);
     }
 
-    private void send(InstanceConnection connection) {
+    private void send(InstanceSide connection) {
         if (done) {
             connection.close();
             return;
         }
-        instance = connection;
-        connection.attach(this, request.isHead());
-        connection.channel.write(request.message());
+        var channel = connection.attach(this, request.isHead());
+        instance = new Attempt(connection, channel);
+        channel.write(request.message());
         if (requestSent) {
-            connection.channel.write(LastHttpContent.EMPTY_LAST_CONTENT);
+            channel.write(LastHttpContent.EMPTY_LAST_CONTENT);
         }
         unflushed = true;
         client.progress();
@@ -136,7 +145,7 @@ final class Exchange {
     }
 
     boolean acceptsBody() {
-        return !requestSent && instance != null && (instance.channel.isWritable() || !request.hasBody());
+        return !requestSent && instance != null && (instance.channel().isWritable() || !request.hasBody());
     }
 
     void requestPart(HttpContent part) {
@@ -150,13 +159,13 @@ final class Exchange {
             requestSent = true;
         }
         unflushed = true;
-        Objects.requireNonNull(instance).channel.write(part);
+        Objects.requireNonNull(instance).channel().write(part);
     }
 
     void flushRequest() {
         if (unflushed && instance != null) {
             unflushed = false;
-            instance.channel.flush();
+            instance.channel().flush();
         }
     }
 
@@ -166,14 +175,14 @@ final class Exchange {
 
     void clientWritable() {
         if (instance != null) {
-            instance.channel.config().setAutoRead(true);
+            instance.channel().config().setAutoRead(true);
         }
     }
 
     void responsePart(HttpObject part) {
         if (part.decoderResult().isFailure() || (part instanceof HttpResponse head && !isValid(head))) {
             ReferenceCountUtil.release(part);
-            Objects.requireNonNull(instance).close();
+            Objects.requireNonNull(instance).connection().close();
             instanceFailed("The response of the service is malformed.", "sent a malformed response");
         } else if (part instanceof HttpResponse head) {
             if (head.status().code() < 200) {
@@ -192,7 +201,7 @@ final class Exchange {
             client.write(part);
         }
         if (instance != null && !client.isWritable()) {
-            instance.channel.config().setAutoRead(false);
+            instance.channel().config().setAutoRead(false);
         }
     }
 
@@ -221,7 +230,7 @@ final class Exchange {
             ForwardedHeaders.upgrade(response.headers());
             lease.addHeaders(response.headers());
             client.write(response);
-            var channel = Objects.requireNonNull(instance).upgrade();
+            var channel = Objects.requireNonNull(instance).connection().upgrade();
             instance = null;
             done = true;
             client.upgrade(channel, lease);
@@ -262,7 +271,8 @@ final class Exchange {
     /** The connection ended before the response did. The instance may have acted on the request. */
     void instanceFailed(String message, String cause) {
         noteFailure(halfClosePassed ? cause + ", after the client had closed its side" : cause);
-        boolean stale = instance != null && instance.stale();
+        boolean stale = instance != null && instance.connection().stale();
+        boolean refused = instance != null && instance.connection().refused();
         instance = null;
         interim = null;
         if (body != Body.NOT_STARTED || halfClosePassed) {
@@ -274,18 +284,30 @@ final class Exchange {
                 lease.failed();
             }
             connect(false);
-        } else if (stale) {
-            // The client sees what it would see without a proxy, and applies its own rules for repeating.
+        } else if (stale || refused) {
+            if (!stale) {
+                lease.failed();
+            }
+            // The client sees what it would see without a proxy.
+            if (!client.leaveToClient(refused)) {
+                fail(502, message);
+            }
             abort();
-            client.exchangeEnded(false);
         } else {
             fail(502, message);
         }
     }
 
+    /** Either side of a gRPC call may be silent for long, even before the response begins. The client sets a deadline. */
+    boolean isGrpcCall() {
+        return target != null
+                && target.http2()
+                && Grpc.isCall(request.message().headers().get(HttpHeaderNames.CONTENT_TYPE));
+    }
+
     /** Applies the timeout of the side that is due to send. */
     void tick(long idleMillis, ProxyConfig.Timeouts timeouts, boolean halfClosed) {
-        if (body == Body.NOT_STARTED && acceptsBody()) {
+        if (body == Body.NOT_STARTED && acceptsBody() && !isGrpcCall()) {
             if (idleMillis > timeouts.client().toMillis()) {
                 fail(408, "The body of the request did not arrive in time.");
             } else if (idleMillis > GRACE_MILLIS && !continued && HttpUtil.is100ContinueExpected(request.message())) {
@@ -298,13 +320,12 @@ final class Exchange {
             fail(504, "The service did not respond in time.");
         } else if (halfClosed && idleMillis > GRACE_MILLIS && instance != null && !halfClosePassed) {
             // Only the instance knows whether to respond, or to cancel a long poll whose client has left.
-            halfClosePassed = true;
-            Sockets.finishOutput(instance.channel);
+            halfClosePassed = instance.connection().finishOutput();
         }
     }
 
     private long silenceMillisMax(ProxyConfig.Timeouts timeouts, boolean halfClosed) {
-        if (body == Body.CHUNKED || body == Body.UNTIL_CLOSE) {
+        if (body == Body.CHUNKED || body == Body.UNTIL_CLOSE || isGrpcCall()) {
             return halfClosed ? HALF_CLOSED_STREAM_MILLIS : ProxyConfig.Timeouts.SILENCE_MILLIS;
         }
         return halfClosed ? timeouts.halfClosedMillis() : timeouts.server().toMillis();
@@ -321,10 +342,10 @@ final class Exchange {
             client.logFailure(failure);
         }
         abort();
-        switch (body) {
-            case NOT_STARTED -> client.reject(rejection, false, request.http11());
-            case SIZED, CHUNKED -> client.exchangeEnded(false);
-            case UNTIL_CLOSE -> client.reset();
+        if (body == Body.NOT_STARTED) {
+            client.reject(rejection, false, request.http11());
+        } else {
+            client.cutShort(rejection, body == Body.UNTIL_CLOSE);
         }
     }
 
@@ -336,9 +357,9 @@ final class Exchange {
         done = true;
         lease.release();
         if (instance != null && reusable) {
-            instance.release();
+            instance.connection().release();
         } else if (instance != null) {
-            instance.close();
+            instance.connection().close();
         }
         instance = null;
     }

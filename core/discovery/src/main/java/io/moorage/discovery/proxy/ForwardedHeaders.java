@@ -92,7 +92,7 @@ final class ForwardedHeaders {
                 headers.setInt(PORT, client.port());
             }
         }
-        headers.add(VIA, head.http11() ? "1.1 moorage" : "1.0 moorage");
+        headers.add(VIA, head.http2() ? "2 moorage" : head.http11() ? "1.1 moorage" : "1.0 moorage");
         if (!stripped.isEmpty()) {
             headers.set(PREFIX, stripped);
         }

@@ -1,6 +1,8 @@
 package io.moorage.discovery.proxy;
 
 import io.moorage.discovery.catalog.MasterApi;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -13,6 +15,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
@@ -55,6 +58,13 @@ public final class HostCertificates {
             "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
             "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
+    private static final ApplicationProtocolConfig ALPN = new ApplicationProtocolConfig(
+            ApplicationProtocolConfig.Protocol.ALPN,
+            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+            ApplicationProtocolNames.HTTP_2,
+            ApplicationProtocolNames.HTTP_1_1);
+
     private final MasterApi masters;
     private final Map<String, Loaded> byHost = new ConcurrentHashMap<>();
     private final Map<String, Retry> retries = new HashMap<>();
@@ -68,7 +78,21 @@ public final class HostCertificates {
             List<X509Certificate> chain,
             PrivateKey key,
             SslContext context,
-            boolean automatic) {}
+            boolean automatic) {
+        /** Returns whether a client accepts it for the host name, which is in lower case. */
+        boolean covers(String host) {
+            var wildcard = "*" + host.substring(Math.max(0, host.indexOf('.')));
+            try {
+                var names = chain.getFirst().getSubjectAlternativeNames();
+                return names != null
+                        && names.stream()
+                                .anyMatch(name -> name.get(1) instanceof String text
+                                        && (text.equalsIgnoreCase(host) || text.equalsIgnoreCase(wildcard)));
+            } catch (CertificateParsingException e) {
+                return false;
+            }
+        }
+    }
 
     private record Retry(String digest, Duration pause, long atNanos) {}
 
@@ -78,8 +102,8 @@ public final class HostCertificates {
         System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
     }
 
-    Optional<SslContext> find(String host) {
-        return Optional.ofNullable(byHost.get(host)).map(Loaded::context);
+    Optional<Loaded> find(String host) {
+        return Optional.ofNullable(byHost.get(host));
     }
 
     boolean hasAutomatic(String host) {
@@ -161,6 +185,7 @@ public final class HostCertificates {
                     .sslProvider(provider())
                     .protocols("TLSv1.3", "TLSv1.2")
                     .ciphers(CIPHERS)
+                    .applicationProtocolConfig(ALPN)
                     .build();
             return new Loaded(json.path("role").asText(), json.path("digest").asText(), chain, key, context, automatic);
         } catch (GeneralSecurityException | RuntimeException e) {

@@ -11,20 +11,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An HTTP connection to an instance, which serves one {@link Exchange} at a time. */
+/** An HTTP/1 connection to an instance. */
 @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
-final class InstanceConnection extends ChannelInboundHandlerAdapter {
+final class InstanceConnection extends ChannelInboundHandlerAdapter implements InstanceSide {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceConnection.class);
 
-    final Channel channel;
-
+    private final Channel channel;
     private final HttpCodecs.ResponseDecoder decoder = new HttpCodecs.ResponseDecoder();
-    private final Consumer<InstanceConnection> pool;
+    private final Consumer<InstanceSide> pool;
     private @Nullable Exchange exchange;
     private boolean returning;
     private boolean reused;
 
-    InstanceConnection(Channel channel, Consumer<InstanceConnection> pool) {
+    InstanceConnection(Channel channel, Consumer<InstanceSide> pool) {
         this.channel = channel;
         this.pool = pool;
     }
@@ -34,32 +33,53 @@ final class InstanceConnection extends ChannelInboundHandlerAdapter {
         return this;
     }
 
-    void attach(Exchange user, boolean head) {
+    @Override
+    public Channel attach(Exchange user, boolean head) {
         exchange = user;
         decoder.expect(head);
+        return channel;
     }
 
-    /** Returns whether a failure looks as if the instance had closed the idle connection before the request came. */
-    boolean stale() {
+    @Override
+    public boolean isActive() {
+        return channel.isActive();
+    }
+
+    @Override
+    public boolean refused() {
+        return false;
+    }
+
+    @Override
+    public boolean finishOutput() {
+        Sockets.finishOutput(channel);
+        return true;
+    }
+
+    @Override
+    public boolean stale() {
         return reused && !decoder.received();
     }
 
     /** Returns to the pool after the current read, because bytes that follow the response rule that out. */
-    void release() {
+    @Override
+    public void release() {
         exchange = null;
         returning = true;
         reused = true;
         channel.config().setAutoRead(true);
     }
 
-    /** Gives up the channel, whose decoder passes bytes on after status 101. */
-    Channel upgrade() {
+    /** The decoder stays, and passes bytes on. */
+    @Override
+    public Channel upgrade() {
         exchange = null;
         channel.pipeline().remove(this).remove(HttpRequestEncoder.class);
         return channel;
     }
 
-    void close() {
+    @Override
+    public void close() {
         exchange = null;
         returning = false;
         channel.close();

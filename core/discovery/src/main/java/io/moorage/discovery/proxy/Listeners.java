@@ -174,7 +174,8 @@ final class Listeners {
                 tls,
                 ((InetSocketAddress) channel.localAddress()).getPort(),
                 forwardedFor -> config.trusted().origin(address.getAddress(), forwardedFor));
-        new ClientConnection(channel, client, router, outbound(channel).pool(), config.timeouts(), log).install();
+        var setup = new ClientSide.Setup(client, router, outbound(channel).pool(), config.timeouts(), log);
+        new ClientConnection(channel, setup).install();
     }
 
     private Outbound outbound(Channel client) {

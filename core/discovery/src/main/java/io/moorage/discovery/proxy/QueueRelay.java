@@ -150,7 +150,8 @@ public final class QueueRelay implements AutoCloseable {
                 routes -> Optional.ofNullable(routes.byPort().get(port));
         if (name.http()) {
             var client = new ForwardedHeaders.Client("", true, false, port, headers -> Optional.empty());
-            new ClientConnection(channel, client, new Router.ByPort(balancer, lookup), pool, timeouts, log).install();
+            var setup = new ClientSide.Setup(client, new Router.ByPort(balancer, lookup), pool, timeouts, log);
+            new ClientConnection(channel, setup).install();
             channel.config().setAutoRead(true);
         } else {
             Tunnel.connect(channel, connector, balancer.connection(lookup), timeouts);

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  * @param host the host name in lower case, without a final dot
  * @param uri the target in origin form, or {@code *}
  * @param http11 whether the client understands chunks and interim responses
+ * @param http2 whether it came as a stream, and was translated to HTTP/1.1
  */
 record RequestHead(
         HttpRequest message,
@@ -25,6 +26,7 @@ record RequestHead(
         String host,
         String uri,
         boolean http11,
+        boolean http2,
         boolean keepAlive,
         boolean chunked,
         boolean hasBody,
@@ -32,7 +34,7 @@ record RequestHead(
     private static final Pattern ABSOLUTE = Pattern.compile("(?i)(https?)://([^/?]+)(.*)");
     private static final Pattern IPV6 = Pattern.compile("\\[[0-9a-fA-F:.]+]");
 
-    static RequestHead of(HttpRequest request) throws Rejection {
+    static RequestHead of(HttpRequest request, boolean http2) throws Rejection {
         checkFraming(request);
         var headers = request.headers();
         boolean http11 = request.protocolVersion().equals(HttpVersion.HTTP_1_1);
@@ -62,6 +64,7 @@ record RequestHead(
                 hostOf(authority),
                 uri,
                 http11,
+                http2,
                 HttpUtil.isKeepAlive(request),
                 chunked,
                 hasBody(request),
@@ -104,7 +107,7 @@ record RequestHead(
             // With that header of a WebSocket draft, the decoder would expect a body that no header announces.
             throw new Rejection(400, "The request is malformed, or its length is ambiguous.");
         } else if (!HttpCodecs.isHttp1(request)) {
-            throw new Rejection(505, "The proxy supports HTTP/1.0 and HTTP/1.1.");
+            throw new Rejection(505, "The proxy supports HTTP/1.0, HTTP/1.1 and HTTP/2.");
         } else if (request.method().equals(HttpMethod.CONNECT) || !HttpCodecs.hasPlainFraming(request)) {
             throw new Rejection(501, "The proxy does not support this method or transfer encoding.");
         }

@@ -44,7 +44,7 @@ interface Router {
         @Override
         public Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged) throws Rejection {
             var host = head.host();
-            if (tls.isPresent() && !tls.get().serverName().equals(host)) {
+            if (tls.isPresent() && !tls.get().serves(head)) {
                 throw new Rejection(421, "The Host header differs from the server name of the TLS connection.");
             }
             var challenge = challenges.response(host, head.uri());

@@ -20,21 +20,30 @@ final class TlsHandshake extends AbstractSniHandler<Optional<SslContext>> {
 
     private final HostCertificates certificates;
     private String serverName = "";
+    private Optional<HostCertificates.Loaded> presented = Optional.empty();
 
     TlsHandshake(HostCertificates certificates) {
         super(HttpCodecs.HEADER_BYTES_MAX, 0); // The client's connection has the timeout.
         this.certificates = certificates;
     }
 
-    /** Returns the name in lower case. */
-    String serverName() {
-        return serverName;
+    /**
+     * Browsers reuse an HTTP/2 connection for every host name of its certificate (RFC 9113, section 9.1.1), and Safari does
+     * not always repeat a request after status 421.
+     */
+    boolean serves(RequestHead head) {
+        var host = head.host();
+        return serverName.equals(host)
+                || (head.http2()
+                        && certificates.find(host).isPresent()
+                        && presented.filter(own -> own.covers(host)).isPresent());
     }
 
     @Override
     protected Future<Optional<SslContext>> lookup(ChannelHandlerContext context, @Nullable String name) {
         serverName = Objects.requireNonNullElse(name, "");
-        return context.executor().newSucceededFuture(certificates.find(serverName));
+        presented = certificates.find(serverName);
+        return context.executor().newSucceededFuture(presented.map(HostCertificates.Loaded::context));
     }
 
     @Override
