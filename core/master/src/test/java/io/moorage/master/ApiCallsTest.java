@@ -89,6 +89,32 @@ class ApiCallsTest {
     }
 
     @Test
+    void shouldCopyListAndRemoveTheSecretsOfTheUsersEnvironments() throws Exception {
+        // given
+        var preview = Map.of("role", List.of("red/env.shop.pr-7"));
+        var staging = Map.of("role", List.of("red/env.shop.staging"));
+        var from = "{\"from\": \"red/env.shop.staging\"}";
+        var bob = new Requester(Optional.of("bob"), List.of(new Role("blue")), LaunchPolicy.NONE, UserAcl.ANY);
+        var sender = new Sender(List.of(
+                call("set", ANN, "PUT", "secrets/db/password", staging, SECRET),
+                call("foreign", bob, "POST", "secret-copies/db/password", preview, from),
+                call("copy", ANN, "POST", "secret-copies/db/password", preview, from),
+                call("list", ANN, "GET", "secrets", preview, ""),
+                call("remove", ANN, "DELETE", "secrets/db/password", preview, "")));
+
+        // when
+        var master = RunningMaster.start(data, Map.of("sender", sender));
+        try (master) {
+            sender.unanswered.await();
+        }
+
+        // then
+        assertThat(sender.result("foreign")).startsWith("404 ");
+        assertThat(List.of("copy", "list", "remove")).map(sender::result).allMatch(one -> one.startsWith("200 "));
+        assertThat(sender.result("list")).contains("db/password");
+    }
+
+    @Test
     void shouldRejectPathsThatLeaveTheNativeApi() {
         assertThatIllegalArgumentException().isThrownBy(() -> call("", ANN, "GET", "secrets/../../x", Map.of(), ""));
         assertThatIllegalArgumentException()
@@ -101,7 +127,7 @@ class ApiCallsTest {
                 id, new Request(method, IoCall.CallApi.PATH + path, query, Map.of(), Blob.utf8(body), caller));
     }
 
-    /** Sends its calls once it is subscribed, and again while the master is starting. Its kind responds with the caller. */
+    /** Sends its calls in turn once it is subscribed, and again while the master is starting. Its kind responds with the caller. */
     private static final class Sender implements SchedulerFactory {
         private final List<IoCall.CallApi> calls;
         private final Map<String, String> results = new ConcurrentHashMap<>();
@@ -132,14 +158,15 @@ class ApiCallsTest {
                 @Override
                 protected void on(Turn turn, SchedulerEvent event) {
                     if (event instanceof SchedulerEvent.Subscribed) {
-                        calls.forEach(turn::io);
+                        sendNext(turn);
                     }
                 }
 
                 @Override
                 protected void onIoEvent(Turn turn, IoEvent event) {
-                    if (event instanceof IoEvent.HttpResponded(var id, var response) && response.status() == 503) {
-                        calls.stream().filter(call -> call.id().equals(id)).forEach(turn::io);
+                    if (event instanceof IoEvent.HttpResponded responded
+                            && responded.response().status() == 503) {
+                        sendNext(turn);
                         return;
                     }
                     if (event instanceof IoEvent.HttpResponded(var id, var response)) {
@@ -147,6 +174,14 @@ class ApiCallsTest {
                                 id, response.status() + " " + response.body().toUtf8());
                     }
                     unanswered.countDown();
+                    sendNext(turn);
+                }
+
+                private void sendNext(Turn turn) {
+                    calls.stream()
+                            .skip(calls.size() - unanswered.getCount())
+                            .findFirst()
+                            .ifPresent(turn::io);
                 }
 
                 @Override

@@ -63,6 +63,7 @@ class RouteDecisionsTest {
             entry("/named-volumes/{name}/resize", "{'sizeMib':1}"),
             entry("/secrets/{name}", "{'value':'x'}"),
             entry("/secret-versions/{name}", "{'to':1}"),
+            entry("/secret-copies/{name}", "{'from':'$BLUE/env.shop.staging'}"),
             entry("/bundles/from-task", "{'frameworkId':'$FRAMEWORK','taskId':'$BLUE-task','path':'x'}"),
             entry("/tokens", "{'principal':'x','ttlSeconds':60,'roles':['$BLUE']}"),
             entry("/credentials", "{'principal':'x','scope':'ingress'}"),

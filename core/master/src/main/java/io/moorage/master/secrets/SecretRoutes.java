@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.api.secret.SecretStore;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
@@ -36,7 +37,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The routes that set, list, roll back and remove secrets. None returns a value.
+ * The routes that set, list, copy, roll back and remove secrets. None returns a value.
  *
  * @param otherMasters the capabilities of each other master
  */
@@ -50,8 +51,9 @@ public record SecretRoutes(
                 SecretApi.SET_SECRET,
                 context -> JsonBody.read(context, SecretApi.SET_SECRET.request(), json -> set(context, json)));
         routes.command(SecretApi.REMOVE_SECRET, (call, ticket) -> new Command.RemoveSecret(ticket, id(call.context())));
-        routes.handle(SecretApi.LIST_SECRET_VERSIONS, call -> call.respond(describe(find(call))));
+        routes.handle(SecretApi.LIST_SECRET_VERSIONS, call -> call.respond(describe(find(call, id(call.context())))));
         routes.handle(SecretApi.ROLL_BACK_SECRET, this::rollBack);
+        routes.handle(SecretApi.COPY_SECRET, this::copy);
         secrets.exchange().mount(routes);
     }
 
@@ -100,8 +102,7 @@ public record SecretRoutes(
     }
 
     /** A secret of a role that the caller cannot see does not exist. */
-    private StoredSecret find(Call<?, ?> call) {
-        var id = id(call.context());
+    private StoredSecret find(Call<?, ?> call, SecretId id) {
         var stored = call.published().state().decided().secrets().get(id);
         if (stored == null || !master.authority().sight(call.caller()).role(id.role())) {
             throw new HttpException(404, "There is no %s.".formatted(id));
@@ -110,7 +111,7 @@ public record SecretRoutes(
     }
 
     private void rollBack(Call<SecretApi.SecretRollback, ?> call) {
-        var id = find(call).id();
+        var id = find(call, id(call.context())).id();
         AuditLog.asked(
                 call.context(),
                 JsonObject.of(
@@ -128,6 +129,42 @@ public record SecretRoutes(
             return;
         }
         set(call.context(), id, value);
+    }
+
+    private void copy(Call<SecretApi.SecretCopy, ?> call) {
+        var target = id(call.context());
+        var from = new Role(call.body().from());
+        AuditLog.asked(
+                call.context(),
+                JsonObject.of("name", target.name(), "role", target.role().value(), "from", from.value()));
+        var source = find(call, new SecretId(from, target.name()));
+        var cannot = "Cannot copy %s to role '%s': ".formatted(source.id(), target.role().value());
+        for (var role : List.of(from, target.role())) {
+            if (!master.authority().managesSecrets(call.caller(), role)) {
+                throw new HttpException(
+                        403,
+                        "%syou may not manage the secrets of role '%s'. Use a credential that covers both roles."
+                                .formatted(cannot, role.value()));
+            }
+        }
+        if (!ofSameApplication(from, target.role())) {
+            throw new HttpException(
+                    400,
+                    cannot + "the roles are not environments of the same application and team. Set the secret instead.");
+        }
+        var value = secrets.cipher()
+                .decrypt(source)
+                .orElseThrow(() -> new HttpException(
+                        409,
+                        cannot + "this master lacks its key. Restore the master's key file, or set the secret again."));
+        set(call.context(), target, value);
+    }
+
+    private static boolean ofSameApplication(Role one, Role other) {
+        var application = Environment.of(one).map(Environment::application);
+        return application.isPresent()
+                && application.equals(Environment.of(other).map(Environment::application))
+                && Environment.teamOf(one).equals(Environment.teamOf(other));
     }
 
     private void set(RoutingContext context, JsonNode json) {

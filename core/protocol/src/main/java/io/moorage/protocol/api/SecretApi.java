@@ -51,6 +51,14 @@ public final class SecretApi {
             .or(409, "The version is not kept, or the master lacks its key.")
             .commits(SecretFollowers.class);
 
+    public static final Operation<SecretCopy, SecretFollowers> COPY_SECRET = Operation.post(
+                    "/secret-copies/{name*}", WRITE, "Copy a secret from another environment of the same application")
+            .needs(LEADER)
+            .with(Parameter.text("role", "The role that receives the value. It gets a new version if the value differs."))
+            .accepts(SecretCopy.class)
+            .or(409, "The master lacks the secret's key.")
+            .commits(SecretFollowers.class);
+
     public static final Operation<Empty, NewSecretKey> ROTATE_SECRET_KEY = Operation.post(
                     "/secret-key/rotate", MANAGE_BACKUPS, "Encrypt all secrets with a new random key")
             .needs(LEADER)
@@ -88,6 +96,10 @@ public final class SecretApi {
     public record SecretRollback(
             @Field("The version whose value becomes the newest.")
             int to) {}
+
+    public record SecretCopy(
+            @Field("The role whose newest value is copied. The caller must manage the secrets of both roles.")
+            String from) {}
 
     public record SecretFollowers(
             @Field("The tasks that receive a changed value, grouped by name.")
