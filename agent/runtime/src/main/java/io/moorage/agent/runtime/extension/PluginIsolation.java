@@ -92,7 +92,7 @@ public final class PluginIsolation {
                     .orElseThrow();
             var inside = new ContainerCommands(runtime, container == null ? 0 : container.pid());
 
-            // Only the account is missing on the host, so a task that cannot be entered is still checked.
+            // The probes on the host build the same view, so a task that cannot be entered is still checked.
             return plain && !config.hasImage()
                     ? inside.runOr(onHost, config, command, timeout)
                     : inside.run(config, command, timeout);

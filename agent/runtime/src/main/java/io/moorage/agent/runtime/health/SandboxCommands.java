@@ -41,7 +41,7 @@ public final class SandboxCommands implements CommandProbes {
         this(users, container -> Optional.empty(), Optional.empty());
     }
 
-    /** Creates probes whose commands see the same hosts file, {@code /tmp} and processes as their task. */
+    /** Creates probes whose commands see the same hosts file, account, {@code /tmp} and processes as their task. */
     public SandboxCommands(
             HostUsers users, Function<ContainerConfig, Optional<Path>> hostsFiles, Optional<PrivateViews> views) {
         this.views = views;
@@ -56,6 +56,7 @@ public final class SandboxCommands implements CommandProbes {
         var environment = new TreeMap<>(container.environment());
         environment.putAll(command.environment());
         try (var view = views.isPresent() ? views.get().open(container) : PrivateViews.Entry.NONE) {
+            view.variables().forEach(environment::putIfAbsent);
             var argv = argv(command);
             var hosts = hostsFiles.apply(container);
             var start = users.of(container.task())

@@ -90,6 +90,7 @@ record PrivateView(Path sandbox, TeamDirectories team, List<Path> needed, Path d
         var shown = new ArrayList<>(needed);
         shown.add(data.resolve("work"));
         shown.add(data.resolve("builds"));
+        shown.add(data.resolve(ProcessAccount.HOME_DIRECTORY));
         tree.openWayTo(Stream.concat(Stream.of(data), programs.stream()).toList(), shown, team.uid());
     }
 

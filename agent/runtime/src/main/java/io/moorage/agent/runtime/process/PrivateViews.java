@@ -30,9 +30,14 @@ public final class PrivateViews {
     /** The directory in the agent's data with the {@code /var/tmp} of each role's user. */
     public static final String VAR_TMP_DIRECTORY = "var-tmp";
 
-    /** A task's view for a command outside the task. The exec prefix, which may be empty, is valid until this is closed. */
-    public record Entry(List<String> prefix, List<Descriptor> held) implements AutoCloseable {
-        public static final Entry NONE = new Entry(List.of(), List.of());
+    /**
+     * A task's view for a command outside the task. The exec prefix, which may be empty, is valid until this is closed.
+     *
+     * @param variables the defaults that belong to the user's account
+     */
+    public record Entry(List<String> prefix, Map<String, String> variables, List<Descriptor> held)
+            implements AutoCloseable {
+        public static final Entry NONE = new Entry(List.of(), Map.of(), List.of());
 
         @Override
         public void close() {
@@ -67,7 +72,7 @@ public final class PrivateViews {
         }
     }
 
-    /** Builds a second view with the same {@code /tmp}, for the checks of a task that cannot be entered. Blocks. */
+    /** Builds a second view with the same {@code /tmp} and account, for the checks of a task that cannot be entered. Blocks. */
     public Entry open(ContainerConfig container) throws IOException {
         // The configuration lacks the volumes of secret files.
         var secrets = TeamDirectories.secretsOf(container.containerId().value()).stream()
@@ -77,10 +82,16 @@ public final class PrivateViews {
         if (view.isEmpty()) {
             return Entry.NONE;
         }
+        var account = ProcessAccount.of(container, config.users().of(container.task()));
+        var data = view.get().data();
+        var mounts = account.isEmpty() ? List.<Mount>of() : account.get().withHome(List.of(), data);
+        var files = account.isEmpty() ? Map.<Path, byte[]>of() : account.get().files(data);
         try {
-            var held = namespace.build(container, Map.of(), List.of(), view);
+            var held = namespace.build(container, files, mounts, view);
             return new Entry(
-                    MountNamespace.entering(held.stream().map(Descriptor::path).toList()), held);
+                    MountNamespace.entering(held.stream().map(Descriptor::path).toList()),
+                    account.map(ProcessAccount::variables).orElse(Map.of()),
+                    held);
         } catch (MountNamespace.UnavailableException e) {
             return Entry.NONE; // The task has none either.
         }

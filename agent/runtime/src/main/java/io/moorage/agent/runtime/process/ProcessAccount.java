@@ -24,6 +24,9 @@ import java.util.TreeMap;
  * <p>The task sees the accounts that the host had when the task started.
  */
 record ProcessAccount(RoleAccount account, ContainerConfig container) {
+    /** The mount point in the agent's data for a sandbox whose own path cannot be a home. */
+    static final String HOME_DIRECTORY = "home";
+
     static Optional<ProcessAccount> of(ContainerConfig container, Optional<HostUser> user) throws IOException {
         var name = user.map(HostUser::name).orElse("");
         return RoleUser.id(name).isEmpty()
@@ -69,6 +72,6 @@ record ProcessAccount(RoleAccount account, ContainerConfig container) {
     private Path home(Path agentDirectory) {
         return RoleAccount.isValidHome(container.sandbox())
                 ? Path.of(container.sandbox())
-                : agentDirectory.toAbsolutePath().resolve("home");
+                : agentDirectory.toAbsolutePath().resolve(HOME_DIRECTORY);
     }
 }

@@ -8,7 +8,9 @@ import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.contract.ExecResult;
 import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
+import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.isolation.Mount;
 import io.moorage.testing.Await;
@@ -20,12 +22,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The account of a role's user in real processes. */
 @Tag("root")
@@ -34,23 +39,34 @@ class ProcessAccountTest {
     private static final String NAME = "role1900000007";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /** Succeeds if the user and group have their name, and both the account's home and {@code $HOME} are the sandbox. */
+    private static final String LOOKUP = """
+            test "$(id -un) $(id -gn) $USER" = '%1$s %1$s %1$s' && test ~%1$s/stdout -ef stdout && test "$HOME" -ef .
+            """.formatted(NAME);
+
     @TempDir
     static Path directory;
 
     private static ExtendedRuntime agent;
+    private static PrivateViews views;
 
     @BeforeAll
     static void start() throws Exception {
         Files.setAttribute(directory, "unix:mode", 0755);
-        agent = agent(directory.resolve("a")).recover(List.of());
+        agent = agent(directory.resolve("a"), runtime -> views = runtime.views())
+                .recover(List.of());
         assumeTrue(
                 new ProcessBuilder("sh", "-c", "unshare --mount true").start().waitFor() == 0,
                 "Needs root with mount namespaces.");
     }
 
-    private static ExtendedRuntime agent(Path data) {
+    private static ExtendedRuntime agent(Path data, Consumer<ProcessContainerizer> created) {
         var config = ProcessConfig.in(data.resolve("keeper")).with(HostUsers.named());
-        return new ExtendedRuntime(data, TIMEOUT, plugins -> new ProcessContainerizer(config, List.of(), plugins));
+        return new ExtendedRuntime(data, TIMEOUT, plugins -> {
+            var runtime = new ProcessContainerizer(config, List.of(), plugins);
+            created.accept(runtime);
+            return runtime;
+        });
     }
 
     @AfterEach
@@ -95,21 +111,34 @@ class ProcessAccountTest {
     }
 
     @Test
+    void shouldHaveAHomeIfTheSandboxHasAColonAndIsBelowAClosedDirectory() throws Exception {
+        Files.setAttribute(directory, "unix:mode", 0700);
+        try {
+            var id = agent.launch(as(USER, LOOKUP, Map.of()), "ct:2:");
+
+            assertThat(agent.events.exited(id).exit()).isEqualTo(new ExitStatus.Exited(0));
+        } finally {
+            Files.setAttribute(directory, "unix:mode", 0755);
+        }
+    }
+
+    @Test
     void shouldShowTheAccountToExecAndChecks() throws Exception {
         var started = agent.events.started(agent.launch(as(USER, "exec env -i sh -c 'echo; sleep 600'", Map.of())));
         TaskOutput.awaitLine(agent.sandbox(started.containerId()).resolve("stdout"));
         var config = agent.launched.getLast();
 
-        var exec = agent.runtime.exec(config, started.pid(), ExecResult.shell("whoami; echo $USER", Optional.empty()));
-        var check = agent.plugins.probes().run(config, CommandInfo.shell("whoami", Map.of()), TIMEOUT);
+        var exec = agent.runtime.exec(config, started.pid(), ExecResult.shell(LOOKUP + "echo $?", Optional.empty()));
+        var check = agent.plugins.probes().run(config, CommandInfo.shell(LOOKUP, Map.of()), TIMEOUT);
 
-        assertThat(ExecResult.of(exec).stdout().lines()).containsExactly(NAME, NAME);
+        assertThat(ExecResult.of(exec).stdout().lines()).containsExactly("0");
         assertThat(check.problem()).isEmpty();
     }
 
-    @Test
-    void shouldStillCheckATaskThatCannotBeEntered() throws Exception {
-        var id = agent.launch(as(USER, "exec unshare --user sh -c 'echo; sleep 600'", Map.of()));
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "ct:3:"})
+    void shouldShowTheAccountToTheChecksOfATaskThatCannotBeEntered(String prefix) throws Exception {
+        var id = agent.launch(as(USER, "exec unshare --user sh -c 'echo; sleep 600'", Map.of()), prefix);
         assumeTrue(
                 new ProcessBuilder("setpriv", "--reuid=65534", "unshare", "--user", "true")
                                 .start()
@@ -120,8 +149,8 @@ class ProcessAccountTest {
         agent.events.started(id);
 
         var check = agent.plugins
-                .probes()
-                .run(agent.launched.getLast(), CommandInfo.shell("test $(id -u) = 1900000007", Map.of()), TIMEOUT);
+                .probes(new SandboxCommands(HostUsers.named(), any -> Optional.empty(), Optional.of(views)))
+                .run(agent.launched.getLast(), CommandInfo.shell(LOOKUP, Map.of()), TIMEOUT);
 
         assertThat(check.problem()).isEmpty();
     }
@@ -150,7 +179,7 @@ class ProcessAccountTest {
     @Tag("scenarios")
     void shouldRestoreTheAccountAlsoAfterARestartOfTheAgent() throws Exception {
         var data = directory.resolve("b");
-        var first = agent(data).recover(List.of());
+        var first = agent(data, runtime -> {}).recover(List.of());
         try {
             long pid;
             try (first) {
@@ -163,7 +192,7 @@ class ProcessAccountTest {
             unmountPasswd(pid);
             assertThat(passwd(pid)).doesNotContain(NAME);
 
-            try (var second = agent(data).recover(first.launched)) {
+            try (var second = agent(data, runtime -> {}).recover(first.launched)) {
                 awaitAccount(second.events
                         .started(first.launched.getFirst().containerId())
                         .pid());
