@@ -438,6 +438,48 @@ class ReleaseTest {
     }
 
     @Test
+    void shouldReturnAllPartsOnceWhenAServiceFailsRequestsAndTheLeaderFails() {
+        release("", routed("web", "web1"), service("worker", "worker1"));
+        var old = cluster.tasks().stream()
+                .filter(task -> task.command().equals("web1"))
+                .toList();
+        var proxy = new SimulatedProxy(cluster, Map.of("web2", 10));
+        var failover = cluster.now().plusSeconds(3 + new Random(cluster.seed()).nextInt(15));
+        shop.afterEachStep(proxy::step);
+
+        var second = shop.submit("shop", "", routed("web", "web2"), service("worker", "worker2"));
+        shop.until(() -> cluster.now().isAfter(failover));
+        cluster.changeLeader();
+        cluster.settle();
+
+        assertThat(phase(shop.await("shop", second)))
+                .matches("ROLLED_BACK: 'service:/?web' failed: The new version of '/web' failed \\d+ of \\d+ requests .*"
+                        + "the previous version failed 0 of .* All parts are back at release 1\\.");
+        shop.pass(Duration.ofMinutes(2));
+        assertThat(shop.running()).containsExactly("web1", "worker1");
+        assertThat(shop.taskIds()).contains(old.getFirst().id());
+        assertThat(shop.started).containsOnlyOnce("web1", "web2", "worker2");
+    }
+
+    @Test
+    void shouldReturnToAReleaseEvenIfItFailsMoreRequests() {
+        release("", routed("web", "web1"));
+        release("", routed("web", "web2"));
+        shop.afterEachStep(new SimulatedProxy(cluster, Map.of("web1", 50))::step);
+
+        assertThat(phase(shop.act("shop", "rollback", "{}"))).startsWith("SUCCEEDED");
+        var failed = shop.run("shop", "", routed("web", "web3"), service("extra", "crash", "'after': ['web']"));
+
+        assertThat(phase(failed)).startsWith("ROLLED_BACK").contains("extra");
+        assertThat(shop.started).contains("web3");
+        assertThat(shop.running()).containsExactly("web1");
+    }
+
+    private static String routed(String id, String command) {
+        return service(id, command, "'port': 8080, 'publish': 'auto', 'health': 'none'");
+    }
+
+    @Test
     void shouldAdoptADirectorysWorkloadsWithoutARestartAndPruneThem() {
         var source = "'source': 'host:/deploy'";
         var parts = List.of(service("web", "web", source), service("old", "old", source), job("migrate", "ok", source));

@@ -87,7 +87,7 @@ record Rollback(Application request, Status status, Release release, Context con
                         .filter(child -> child.token().equals(token))
                         .isEmpty())
                 .collect(Collectors.toSet());
-        var submissions = new Submissions(request, context, parts, handOvers(parts, pending, context));
+        var submissions = new Submissions(request, context, parts, handOvers(parts, pending, context)).restoring();
         var checks = new LinkedHashMap<Part, Optional<Outcome>>();
         parts.stream()
                 .filter(part -> pending.contains(part.name()))

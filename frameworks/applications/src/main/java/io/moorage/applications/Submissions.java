@@ -24,6 +24,7 @@ final class Submissions {
     private final Context context;
     private final HandOvers handOvers;
     private final Map<String, List<Part>> byVolume = new HashMap<>();
+    private boolean restores;
 
     Submissions(Application request, Context context, List<Part> parts, HandOvers handOvers) {
         this.request = request;
@@ -33,6 +34,13 @@ final class Submissions {
                 .distinct()
                 .forEach(volume -> byVolume.computeIfAbsent(volume, key -> new ArrayList<>())
                         .add(part)));
+        restores = request.rollbackTo().isPresent();
+    }
+
+    /** Marks the parts as those of an earlier release, which a service does not roll back for its errors. */
+    Submissions restoring() {
+        restores = true;
+        return this;
     }
 
     HandOvers handOvers() {
@@ -84,6 +92,7 @@ final class Submissions {
         parameters.put("replaces", handOvers.givers(part));
         parameters.put("image", part.images());
         parameters.put("retry", flag(retry));
+        parameters.put("restores", flag(restores));
 
         // A workload that happens to have a copy's ID is not that copy, and would be removed with the environment.
         if (Environment.ofId(context.id()).isEmpty()) {

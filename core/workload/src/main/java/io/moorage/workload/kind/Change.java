@@ -54,6 +54,16 @@ public record Change(
     }
 
     /**
+     * Returns whether the definition restores an earlier one, so that it must stay even if the present one serves better.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public boolean restores() {
+        return call.flag("restores", false);
+    }
+
+    /**
      * Returns the workloads that this one succeeds, as {@code KIND:ID} without a leading slash in the ID.
      *
      * @since 0.6

@@ -95,6 +95,12 @@ public final class Rollout {
         return this;
     }
 
+    /** Reports that the new tasks are being watched, for a limited time. The CLI prints the sentence, and does not time out meanwhile. */
+    public Rollout watching(String sentence) {
+        json.put("watching", sentence);
+        return this;
+    }
+
     /** Reports a version that has recently failed. If it is not the current one, it is being rolled back. */
     public Rollout failed(String version, String message) {
         json.putObject("failure").put("version", version).put("message", message);

@@ -49,6 +49,7 @@ final class AppPlanner {
     private final List<Instance> stop = new ArrayList<>();
     private boolean failedRecently;
     private boolean completeWhenWorking;
+    private boolean keepsOld;
     private Instant reviewAt = Instant.MAX;
     private UnaryOperator<Plan> adjustment = UnaryOperator.identity();
 
@@ -102,7 +103,13 @@ final class AppPlanner {
         return this;
     }
 
-    /** Makes the plan due again at a time, because it depends on another app. */
+    /** Lets no instance of the new version take an old one's place yet. */
+    AppPlanner keepingOld() {
+        keepsOld = true;
+        return this;
+    }
+
+    /** Makes the plan due again at a time, because it depends on another app or on traffic. */
     AppPlanner reviewedAt(Instant time) {
         reviewAt = time;
         return this;
@@ -212,8 +219,9 @@ final class AppPlanner {
         var broken = select(old, instance -> !instance.works());
         var failing = select(broken, mayRecover);
         stop.addAll(select(broken, mayRecover.negate()));
-        int replacements =
-                select(current, proven(old.stream().anyMatch(this::restarts))).size();
+        var proven = proven(old.stream().anyMatch(this::restarts));
+        int replacements = select(current, proven.and(instance -> !(keepsOld && app.matches(instance))))
+                .size();
         int spare = working.size() + replacements - floor;
         // If no replacement is on its way, the next one may need the place of a failing instance.
         boolean stalled =

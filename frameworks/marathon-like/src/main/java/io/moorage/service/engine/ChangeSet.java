@@ -146,6 +146,7 @@ final class ChangeSet {
             var app = state.app(step.appId());
             boolean guarded = replaced.halted()
                     || step.canary()
+                    || step.comparison() != Deployment.Comparison.NONE
                     || replaced.stages().size() > 1
                     || app.filter(known -> known.rollout().progressDeadlineSeconds() > 0)
                             .isPresent();

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Moves deployments through their stages and enforces their progress deadlines. Progress is not stored, so a deadline
+ * Moves deployments through their stages and fails those that stall, crash or make traffic worse. Progress is not stored, so a deadline
  * starts again after a failover and an outage of the masters causes no rollback.
  */
 final class DeploymentRunner {
@@ -36,6 +36,7 @@ final class DeploymentRunner {
     private final ServiceState state;
     private final VersionHistory history;
     private final Map<AppId, Tracked> tracked = new HashMap<>();
+    private final Map<AppId, TrafficGuard> guards = new HashMap<>();
     private final Alarms<AppId> deadlines = new Alarms<>();
 
     /**
@@ -59,6 +60,11 @@ final class DeploymentRunner {
         return Optional.ofNullable(tracked.get(id)).flatMap(Tracked::serving);
     }
 
+    /** Returns the comparison of errors that is part of the app's update. */
+    Optional<TrafficGuard> guard(AppId id) {
+        return Optional.ofNullable(guards.get(id));
+    }
+
     /** Returns an app of the same stage that must be running before this one may start. */
     Optional<AppId> awaited(AppId id) {
         return state.app(id)
@@ -77,6 +83,7 @@ final class DeploymentRunner {
         }
         if (deployment == null) {
             tracked.remove(id);
+            guards.remove(id);
             deadlines.set(id, Optional.empty());
             return asleep.or(() -> planner.map(AppPlanner::rolling)).orElseGet(() -> Plan.removal(state.instances(id)));
         }
@@ -90,6 +97,11 @@ final class DeploymentRunner {
                         state.history(id).exits()));
         var serving = known.serving.map(new FinishedInstances(state)::remaining);
         boolean held = awaited(id).isPresent();
+        reviewGuard(deployment, step, known.serving, now);
+        guard(id).ifPresent(any -> planner.ifPresent(app -> app.reviewedAt(now.plus(TrafficGuard.REVIEW))));
+        if (keepsOld(id)) {
+            planner.ifPresent(AppPlanner::keepingOld);
+        }
         var plan = asleep.or(() -> planner.map(app -> held
                         ? app.reviewedAt(now.plus(DEPENDENCY_POLL)).waiting(serving)
                         : plan(app, deployment, step, serving)))
@@ -100,10 +112,8 @@ final class DeploymentRunner {
                         ? own.atGoal()
                         : own)
                 .orElseGet(() -> Plan.removal(state.instances(id)));
-        int seconds =
-                recovered && !held && step.stage() == deployment.stage() && !deployment.halted() && hasDeadline(step)
-                        ? rollout(id).progressDeadlineSeconds()
-                        : 0;
+        boolean waits = held || keepsOld(id) || step.stage() != deployment.stage() || deployment.halted();
+        int seconds = recovered && !waits && hasDeadline(step) ? rollout(id).progressDeadlineSeconds() : 0;
         var progress = known.progress.extended(preparing).after(plan, seconds, now);
         tracked.put(
                 id,
@@ -119,10 +129,25 @@ final class DeploymentRunner {
                 && state.app(id).filter(this::hasTooManyFailures).isPresent();
         deadlines.set(
                 id,
-                crashes
+                crashes || guard(id).flatMap(TrafficGuard::failure).isPresent()
                         ? Optional.of(now)
                         : progress.deadline().map(at -> state.preparations().postponed(id, at, now)));
         return plan;
+    }
+
+    private void reviewGuard(Deployment deployment, Step step, Optional<App> previous, Instant now) {
+        var id = step.appId();
+        var guard = state.app(id)
+                .filter(app -> TrafficGuard.applies(app, deployment, step))
+                .flatMap(app -> guard(id)
+                        .filter(running -> running.isFor(app))
+                        .or(() -> previous.flatMap(earlier -> TrafficGuard.start(state, app, earlier, now))));
+        guard.ifPresentOrElse(running -> guards.put(id, running), () -> guards.remove(id));
+        guard.ifPresent(running -> running.review(deployment, step, now));
+    }
+
+    boolean keepsOld(AppId id) {
+        return guard(id).filter(TrafficGuard::keepsOld).isPresent();
     }
 
     /** An operator must learn that its service does not grow, or it would wait for ever. */
@@ -197,6 +222,7 @@ final class DeploymentRunner {
         var proven = current.stream()
                 .filter(step -> step.canary()
                         && rollout(step.appId()).autoPromote()
+                        && !keepsOld(step.appId())
                         && progress(step.appId()).reached())
                 .toList();
         if (!proven.isEmpty() && !deployment.halted()) {
@@ -245,15 +271,16 @@ final class DeploymentRunner {
     void expire(Turn turn, Function<App, String> cause) {
         deadlines.due(turn.now()).flatMap(state::app).ifPresent(app -> {
             var deployment = state.deploymentOf(app.id()).orElseThrow();
-            var failure = Optional.of(
+            var errors = guard(app.id()).flatMap(TrafficGuard::failure);
+            var failure = errors.or(() -> Optional.of(
                     hasTooManyFailures(app)
                             ? "The new version of '%s' failed %d times. %.1000s"
                                     .formatted(app.id(), app.rollout().failuresMax(), cause.apply(app))
                             : "'%s' made no progress for %d s. %.1000s"
-                                    .formatted(app.id(), app.rollout().progressDeadlineSeconds(), cause.apply(app)));
+                                    .formatted(app.id(), app.rollout().progressDeadlineSeconds(), cause.apply(app))));
             var failed = deployment.with(false, failure);
             var failedTask = state.history(app.id()).exits().stream()
-                    .filter(exit -> !exit.version().isBefore(app.configVersion()))
+                    .filter(exit -> errors.isEmpty() && !exit.version().isBefore(app.configVersion()))
                     .map(Exit::taskId)
                     .findFirst();
             state.notifier()

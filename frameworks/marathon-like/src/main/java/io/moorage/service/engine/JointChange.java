@@ -378,7 +378,8 @@ final class JointChange {
                 app.map(App::definition).filter(AppDefinition::isPod).isPresent(),
                 0,
                 app.map(App::version),
-                false));
+                false,
+                Deployment.Comparison.NONE));
         return this;
     }
 
@@ -524,8 +525,14 @@ final class JointChange {
                 && app.lifecycle().rollout().canaries() > 0
                 && (state.instances(app.id()).stream().anyMatch(Instance::works)
                         || (app.canSleep() && history.lastHealthy(app.id()).isPresent()));
-        changes.add(
-                new Step(app.id(), action, app.isPod(), 0, state.app(app.id()).map(App::version), canary), inVersion);
+        var comparison = action == Action.RestartApplication
+                        && !rollback
+                        && !options.restores()
+                        && app.lifecycle().rollout().errorMargin().isPresent()
+                ? Deployment.Comparison.IF_TRAFFIC
+                : Deployment.Comparison.NONE;
+        var from = state.app(app.id()).map(App::version);
+        changes.add(new Step(app.id(), action, app.isPod(), 0, from, canary, comparison), inVersion);
     }
 
     private Optional<Refusal> judge(AppDefinition given, Optional<App> current) {

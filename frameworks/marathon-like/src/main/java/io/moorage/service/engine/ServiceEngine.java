@@ -132,6 +132,11 @@ public final class ServiceEngine {
         return runner.progress(id);
     }
 
+    /** Returns whether an update keeps the app's old instances to compare the errors of both versions. */
+    public boolean comparesErrors(AppId id) {
+        return runner.keepsOld(id);
+    }
+
     /** Returns the earlier version of an app that is being deployed. */
     public Optional<App> serving(AppId id) {
         return runner.serving(id);
@@ -258,6 +263,7 @@ public final class ServiceEngine {
                 .plus(new FinishedInstances(state).explain(app))
                 .plus(new Sleep(state).of(app).map(asleep -> "Asleep. The next request wakes it."))
                 .plus(runner.awaited(app.id()).map("Waiting for its dependency '%s' to start."::formatted))
+                .plus(runner.guard(app.id()).flatMap(TrafficGuard::explain))
                 .plus(state.preparations().explain(app.id(), now))
                 .plus(planner.pause(app, now))
                 .plus(new BlockingAgents(state).namedVolumes(app))

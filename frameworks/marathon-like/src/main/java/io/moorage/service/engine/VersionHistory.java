@@ -156,7 +156,7 @@ record VersionHistory(ServiceState state) {
                 && lastHealthy(id).stream().flatMap(VersionHistory::configs).anyMatch(configs::contains);
     }
 
-    private static Stream<Instant> configs(App app) {
+    static Stream<Instant> configs(App app) {
         return Stream.concat(Stream.of(app.configVersion()), app.sameConfigs().stream());
     }
 }

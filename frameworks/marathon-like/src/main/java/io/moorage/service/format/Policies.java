@@ -34,7 +34,8 @@ final class Policies {
                 update.seconds("healthyFor"),
                 service.seconds("stopDelay"),
                 update.seconds("warmup"),
-                update.integer("failures"));
+                update.integer("failures"),
+                update.is("errors", "ignore") ? Optional.empty() : Optional.of(update.fraction("errors")));
         if (rollout.autoPromote() && rollout.canaries() == 0) {
             update.invalid("autoPromote", "There is nothing to promote. Set 'canaries' to 1 or more.");
         }
@@ -135,6 +136,7 @@ final class Policies {
                 .put("warmup", Units.seconds(rollout.warmupSeconds()))
                 .put("healthyFor", Units.seconds(rollout.minHealthySeconds()))
                 .put("failures", rollout.failuresMax())
+                .put("errors", rollout.errorMargin().map(Units::percent).orElse("ignore"))
                 .put("timeout", secondsOr(rollout.progressDeadlineSeconds(), "never"))
                 .put("rollback", rollout.autoRollback())
                 .put("canaries", rollout.canaries())

@@ -11,6 +11,7 @@ import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.spec.ImageSettingsFields;
 import io.moorage.workload.state.StoredJson;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes and reads a service in the syntax in which it was written. */
 public final class StoredForm {
@@ -33,6 +34,10 @@ public final class StoredForm {
         var json = of(app);
         if (Syntax.of(app.spec()) == Syntax.FORMAT) {
             ImageSettingsFields.withoutNewFields(json).put("instances", app.instances());
+            // A leader of the previous release does not know the field. See PreviousRelease.
+            if (app.lifecycle().rollout().errorMargin().equals(Optional.of(BundledFields.ERROR_MARGIN))) {
+                json.withObjectProperty("update").remove("errors");
+            }
         }
         if (lacksServicePorts(app)) {
             app.networking().servicePorts().forEach(json.putArray("servicePorts")::add);

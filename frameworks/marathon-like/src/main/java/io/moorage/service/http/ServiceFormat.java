@@ -70,7 +70,10 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
                             .formatted(change.id()));
         }
         var options = new PutOptions(
-                change.retry() && restartsOnRetry(turn, change.id()), change.images(), change.replaces());
+                change.retry() && restartsOnRetry(turn, change.id()),
+                change.images(),
+                change.replaces(),
+                change.restores());
         var after = engine.commands()
                 .preview(turn, given, options, change.force())
                 .orElseThrow(refusal -> rejection(refusal, given));

@@ -110,6 +110,9 @@ final class ServiceProgress {
         if (asleep()) {
             rollout.asleep();
         }
+        if (engine.comparesErrors(app.id())) {
+            rollout.watching("Comparing the errors of both versions before the old instances stop.");
+        }
         var history = engine.state().history(app.id());
         history.lastHealthy()
                 .ifPresent(healthy -> rollout.workedBefore(

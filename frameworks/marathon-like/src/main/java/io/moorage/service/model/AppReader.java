@@ -17,6 +17,7 @@ import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads app definitions in every form that Marathon took. Unknown fields are ignored, as it did. */
@@ -104,7 +105,7 @@ public final class AppReader {
         if (resident) {
             PersistentVolumeJson.addDefaults(node);
         }
-        var lifecycle = readLifecycle(app, networking, autoscale);
+        var lifecycle = readLifecycle(app, networking, autoscale, labels);
         if (resident) {
             PersistentVolumeJson.check(app, lifecycle);
         }
@@ -150,7 +151,8 @@ public final class AppReader {
         return id;
     }
 
-    private static Lifecycle readLifecycle(Cursor app, Networking networking, Optional<Autoscale> autoscale) {
+    private static Lifecycle readLifecycle(
+            Cursor app, Networking networking, Optional<Autoscale> autoscale, Map<String, String> labels) {
         var upgrade = app.object("upgradeStrategy");
         return new Lifecycle(
                 app.integer("taskKillGracePeriodSeconds", 0, AppLimits.SECONDS_MAX),
@@ -161,7 +163,7 @@ public final class AppReader {
                                 .orElse(1.0)),
                 app.choice("killSelection", KillSelection.class, KillSelection.YOUNGEST_FIRST),
                 readUnreachable(app),
-                Rollout.read(upgrade, ReadinessCheck.read(app, networking)),
+                Rollout.read(upgrade, ReadinessCheck.read(app, networking), labels),
                 autoscale);
     }
 

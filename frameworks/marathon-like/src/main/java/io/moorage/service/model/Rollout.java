@@ -1,7 +1,9 @@
 package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Cursor;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,6 +15,8 @@ import java.util.Optional;
  * @param shutdownDelaySeconds the time between an instance leaving discovery and its SIGTERM
  * @param warmupSeconds how long a new instance that passes its checks gets no traffic while older ones work
  * @param failuresMax the failures of new instances at which an update fails, or 0 for no limit
+ * @param errorMargin the fraction by which a new version's share of 5xx responses must exceed the previous one's for the update to
+ *     fail; empty if they are not compared
  */
 public record Rollout(
         Optional<ReadinessCheck> readiness,
@@ -23,19 +27,22 @@ public record Rollout(
         int minHealthySeconds,
         int shutdownDelaySeconds,
         int warmupSeconds,
-        int failuresMax) {
-    public static final Rollout NONE = new Rollout(Optional.empty(), 0, false, 0, false, 0, 0, 0, 0);
+        int failuresMax,
+        Optional<Double> errorMargin) {
+    public static final Rollout NONE = new Rollout(Optional.empty(), 0, false, 0, false, 0, 0, 0, 0, Optional.empty());
 
+    private static final String COMPARE_ERRORS_LABEL = "MOORAGE_COMPARE_ERRORS";
     private static final int DEADLINE_SECONDS = 600;
     private static final int MIN_HEALTHY_SECONDS = 5;
     private static final int SHUTDOWN_DELAY_SECONDS_MAX = 3600;
 
-    static Rollout read(Optional<Cursor> strategy, Optional<ReadinessCheck> readiness) {
-        return strategy.map(given -> read(given, readiness))
-                .orElseGet(() -> new Rollout(readiness, 0, false, 0, false, 0, 0, 0, 0));
+    static Rollout read(Optional<Cursor> strategy, Optional<ReadinessCheck> readiness, Map<String, String> labels) {
+        var margin = Optional.of(BundledFields.ERROR_MARGIN).filter(any -> "true".equals(labels.get(COMPARE_ERRORS_LABEL)));
+        return strategy.map(given -> read(given, readiness, margin))
+                .orElseGet(() -> new Rollout(readiness, 0, false, 0, false, 0, 0, 0, 0, margin));
     }
 
-    private static Rollout read(Cursor strategy, Optional<ReadinessCheck> readiness) {
+    private static Rollout read(Cursor strategy, Optional<ReadinessCheck> readiness, Optional<Double> errorMargin) {
         boolean autoRollback = strategy.bool("autoRollback", false);
         int deadline = strategy.integer(
                 "progressDeadlineSeconds", autoRollback ? DEADLINE_SECONDS : 0, 1, AppLimits.SECONDS_MAX);
@@ -58,7 +65,8 @@ public record Rollout(
                 minHealthy,
                 strategy.integer("shutdownDelaySeconds", 0, 0, SHUTDOWN_DELAY_SECONDS_MAX),
                 0,
-                0);
+                0,
+                errorMargin);
     }
 
     /** Without a minimum, an instance that crashes right after starting would satisfy a deadline or count as a canary. */

@@ -135,7 +135,9 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
     @Override
     protected Step update(WorkloadReport report, Duration idle) {
         var rollout = rollout(report);
-        boolean changed = printChanges(report);
+        var watching = rollout.json().optional("watching").map(JsonNode::asText);
+        boolean changed = printChanges(report) || watching.isPresent();
+        watching.ifPresent(this::printProgress);
         boolean unhealthy =
                 report.placedTasks().stream().anyMatch(task -> task.health().equals("unhealthy"));
         if (unhealthy) {

@@ -10,6 +10,9 @@ import java.util.Optional;
 /** The field tables of the bundled kinds. */
 @Internal
 public final class BundledFields {
+    /** The default of a service's {@code update.errors}, as a fraction. */
+    public static final double ERROR_MARGIN = 0.02;
+
     private BundledFields() {}
 
     public static FieldTable service() {

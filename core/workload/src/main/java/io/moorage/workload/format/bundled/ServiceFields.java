@@ -3,6 +3,7 @@ package io.moorage.workload.format.bundled;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Units;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.NotifyField;
@@ -121,6 +122,13 @@ final class ServiceFields {
                                     5,
                                     "The failures of new instances at which the update fails, or 0 for no limit.")
                             .byDefault(3),
+                    Field.percent(
+                                    "errors",
+                                    0,
+                                    1,
+                                    "By how many percentage points the new version's 5xx responses must exceed the previous version's for the update to fail.")
+                            .or("ignore")
+                            .byDefault(Units.percent(BundledFields.ERROR_MARGIN)),
                     Field.duration(
                                     "timeout",
                                     1,

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
  * the steps of one stage (Marathon's "actions") run together.
  *
  * @param stage the index of the current stage
- * @param failure why the deployment missed its progress deadline
+ * @param failure why the deployment has failed
  * @param rollback whether it undoes another change; a rollback is never rolled back automatically
  */
 public record Deployment(
@@ -35,23 +36,43 @@ public record Deployment(
         StopApplication
     }
 
+    /** Whether a step compares the 5xx responses of the new version with those of the previous one. */
+    public enum Comparison {
+        NONE,
+        IF_TRAFFIC,
+
+        /** The app has had traffic during the step. A new leader, which has no figures yet, must not take it for quiet. */
+        HAS_TRAFFIC
+    }
+
     /**
      * The change of one app.
      *
      * @param from the app's version before the change
      * @param canary whether only canaries may start, because the step has not been promoted
      */
-    public record Step(AppId appId, Action action, boolean pod, int stage, Optional<Instant> from, boolean canary) {
+    public record Step(
+            AppId appId,
+            Action action,
+            boolean pod,
+            int stage,
+            Optional<Instant> from,
+            boolean canary,
+            Comparison comparison) {
         public String actionName() {
             return pod ? action.name().replace("Application", "Pod") : action.name();
         }
 
         public Step inStage(int index) {
-            return new Step(appId, action, pod, index, from, canary);
+            return new Step(appId, action, pod, index, from, canary, comparison);
         }
 
         Step promoted() {
-            return new Step(appId, action, pod, stage, from, false);
+            return new Step(appId, action, pod, stage, from, false, comparison);
+        }
+
+        Step withTraffic() {
+            return new Step(appId, action, pod, stage, from, canary, Comparison.HAS_TRAFFIC);
         }
     }
 
@@ -86,8 +107,16 @@ public record Deployment(
     }
 
     public Deployment promoted(List<Step> chosen) {
+        return changing(chosen, Step::promoted);
+    }
+
+    public Deployment withTraffic(Step step) {
+        return changing(List.of(step), Step::withTraffic);
+    }
+
+    private Deployment changing(List<Step> chosen, UnaryOperator<Step> change) {
         var changed = steps.stream()
-                .map(step -> chosen.contains(step) ? step.promoted() : step)
+                .map(step -> chosen.contains(step) ? change.apply(step) : step)
                 .toList();
         return new Deployment(id, version, changed, stage, paused, failure, rollback);
     }

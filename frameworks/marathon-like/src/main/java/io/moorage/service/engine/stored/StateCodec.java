@@ -132,6 +132,9 @@ public final class StateCodec {
                     .put("stage", step.stage())
                     .put("canary", step.canary());
             step.from().ifPresent(at -> time(written, "from", at));
+            if (step.comparison() != Deployment.Comparison.NONE) {
+                written.put("comparison", step.comparison().name());
+            }
         }
         deployment.failure().ifPresent(failure -> json.put("failure", failure));
         return json.put("stage", deployment.stage())
@@ -148,7 +151,8 @@ public final class StateCodec {
                         step.path("pod").booleanValue(),
                         step.path("stage").intValue(),
                         optionalTime(step, "from"),
-                        step.path("canary").booleanValue()))
+                        step.path("canary").booleanValue(),
+                        Deployment.Comparison.valueOf(step.path("comparison").asText("NONE"))))
                 .toList();
         return new Deployment(
                 text(json, "id"),
