@@ -35,7 +35,8 @@ public final class Registration {
                 .objectNode()
                 .put("httpPort", httpPort)
                 .put("httpsPort", httpsPort)
-                .put("reportsLoad", true);
+                .put("reportsLoad", true)
+                .put("reportsTraffic", true);
         groups.stream().sorted().forEach(json.putArray("groups")::add);
         var ranges = json.putArray("servicePorts");
         int first = 1;
@@ -73,6 +74,14 @@ public final class Registration {
     public void reportLoad(MasterApi client, List<ObjectNode> services) throws IOException {
         var json = JsonNodeFactory.instance.objectNode();
         json.putArray("services").addAll(services);
+        client.put(path + "/load", json);
+    }
+
+    /** Sends a numbered report of counted requests, likewise. */
+    public void reportTraffic(MasterApi client, ObjectNode report) throws IOException {
+        var json = JsonNodeFactory.instance.objectNode();
+        json.putArray("services");
+        json.putArray("traffic").add(report);
         client.put(path + "/load", json);
     }
 

@@ -31,8 +31,16 @@ final class Balancer implements AutoCloseable {
     private final Map<String, Integer> active = new HashMap<>();
     private final Map<String, Long> withdrawnAt = new HashMap<>();
     private final Map<Service.Backend, Long> failedAt = new HashMap<>();
-    private final RequestQueues queues = new RequestQueues();
+    private final RequestCounts counts;
+    private final Reporter reporter;
+    private final RequestQueues queues;
     private volatile Routes routes = Routes.NONE;
+
+    Balancer(RequestCounts counts) {
+        this.counts = counts;
+        reporter = new Reporter(new TrafficReports(() -> counts.take(routes::services), System.nanoTime()));
+        queues = new RequestQueues(reporter::wake, counts);
+    }
 
     Routes routes() {
         return routes;
@@ -44,9 +52,10 @@ final class Balancer implements AutoCloseable {
         queues.retain(changed::scaledServices);
     }
 
-    /** Begins to report the load of queues, and to apply their time limits on the loop. */
+    /** Begins to report to the masters, and to apply the time limits of queues on the loop. */
     void start(EventLoop loop, Registration registration, MasterApi masters, Poller routesPoller) {
-        queues.start(registration, masters, routesPoller);
+        queues.start(routesPoller);
+        reporter.start(queues, registration, masters);
         var unused = loop.scheduleWithFixedDelay(queues::review, REVIEW_MILLIS, REVIEW_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -105,6 +114,7 @@ final class Balancer implements AutoCloseable {
     private final class Succession implements Lease {
         private final Function<Routes, Optional<Routes.Route>> lookup;
         private final RequestQueue.Kind kind;
+        private final RequestLog.@Nullable Entry logged;
         private String service;
         private Lease lease;
 
@@ -112,9 +122,11 @@ final class Balancer implements AutoCloseable {
                 Routes.Route route,
                 boolean queued,
                 RequestQueue.Kind kind,
-                Function<Routes, Optional<Routes.Route>> lookup) {
+                Function<Routes, Optional<Routes.Route>> lookup,
+                RequestLog.@Nullable Entry logged) {
             this.lookup = lookup;
             this.kind = kind;
+            this.logged = logged;
             service = route.service;
             lease = leaseOf(service, queued, kind, lookup);
         }
@@ -129,6 +141,10 @@ final class Balancer implements AutoCloseable {
                 }
                 lease.release();
                 service = successor.get().service;
+                if (logged != null) {
+                    logged.route = successor.get();
+                    logged.release = "";
+                }
                 lease = leaseOf(service, successor.get().scale.followsRequests(), kind, lookup);
                 next(loop, use, giveUp);
             });
@@ -142,11 +158,6 @@ final class Balancer implements AutoCloseable {
         @Override
         public void spareLastInstance() {
             lease.spareLastInstance();
-        }
-
-        @Override
-        public void responded(int status) {
-            lease.responded(status);
         }
 
         @Override
@@ -167,11 +178,15 @@ final class Balancer implements AutoCloseable {
      *
      * @param lookup finds the same route after a change, which may then lead to another service
      */
-    Lease request(Routes.Route route, RequestHead head, Function<Routes, Optional<Routes.Route>> lookup)
+    Lease request(
+            Routes.Route route,
+            RequestHead head,
+            RequestLog.Entry logged,
+            Function<Routes, Optional<Routes.Route>> lookup)
             throws Rejection {
         boolean queued = route.scale.followsRequests() && !isProbe(route, head);
         if (queued || !route.port.backends().isEmpty()) {
-            return new Succession(route, queued, RequestQueue.Kind.REQUEST, lookup);
+            return new Succession(route, queued, RequestQueue.Kind.REQUEST, lookup, logged);
         }
         // A line that starts with '#' is also valid as Prometheus' metrics.
         throw route.scale.sleeps() && route.scale.retryAfterSeconds() == 0
@@ -187,10 +202,11 @@ final class Balancer implements AutoCloseable {
 
     /** Returns the lease of a TCP connection. */
     Lease connection(Function<Routes, Optional<Routes.Route>> lookup) {
-        return lookup.apply(routes)
-                .filter(route -> route.scale.followsRequests())
-                .<Lease>map(route -> new Succession(route, true, RequestQueue.Kind.CONNECTION, lookup))
+        var found = lookup.apply(routes);
+        var lease = found.filter(route -> route.scale.followsRequests())
+                .<Lease>map(route -> new Succession(route, true, RequestQueue.Kind.CONNECTION, lookup, null))
                 .orElseGet(() -> new RoundRobin(lookup));
+        return found.isPresent() ? new CountedConnection(lease, counts.of(found.get())) : lease;
     }
 
     private synchronized Optional<Service.Backend> acquire(
@@ -247,6 +263,6 @@ final class Balancer implements AutoCloseable {
 
     @Override
     public void close() {
-        queues.close();
+        reporter.close();
     }
 }

@@ -109,7 +109,8 @@ abstract class ClientSide extends ChannelInboundHandlerAdapter {
             head = RequestHead.of(request, http2);
             entry.host = head.host();
             entry.uri = head.uri();
-            exchange = new Exchange(this, head, setup.router().route(head, setup.client(), entry), setup.pool());
+            var lease = setup.router().route(head, setup.client(), entry);
+            exchange = new Exchange(this, head, lease, setup.pool(), entry);
             exchange.start(first);
         } catch (Rejection rejection) {
             ReferenceCountUtil.release(request);
@@ -151,12 +152,6 @@ abstract class ClientSide extends ChannelInboundHandlerAdapter {
     final void logStatus(int status) {
         if (logged != null) {
             logged.status = status;
-        }
-    }
-
-    final void logFailure(String cause) {
-        if (logged != null) {
-            logged.cause = cause;
         }
     }
 

@@ -33,6 +33,7 @@ final class Exchange {
     private final RequestHead request;
     private final Lease lease;
     private final ConnectionPool pool;
+    private final RequestLog.Entry logged;
     private @Nullable Attempt instance;
 
     /** The informational response whose end the decoder has yet to report. */
@@ -67,7 +68,8 @@ final class Exchange {
         UNTIL_CLOSE
     }
 
-    Exchange(ClientSide client, RequestHead request, Lease lease, ConnectionPool pool) {
+    Exchange(ClientSide client, RequestHead request, Lease lease, ConnectionPool pool, RequestLog.Entry logged) {
+        this.logged = logged;
         this.client = client;
         this.request = request;
         this.lease = lease;
@@ -94,6 +96,7 @@ final class Exchange {
         waiting = false;
         client.restartTimeouts();
         target = backend;
+        logged.release = backend.release();
         if (request.authority().isEmpty()) {
             request.message().headers().set(HttpHeaderNames.HOST, address(backend));
         }
@@ -154,6 +157,9 @@ final class Exchange {
             fail(400, "The body of the request is malformed.");
             return;
         }
+        if (request.hasBody()) {
+            logged.uploaded();
+        }
         if (part instanceof LastHttpContent last) {
             ForwardedHeaders.rewriteRequestTrailers(last.trailingHeaders());
             requestSent = true;
@@ -193,7 +199,8 @@ final class Exchange {
         } else if (interim != null) {
             ReferenceCountUtil.release(part);
             inform(interim);
-        } else if (part instanceof LastHttpContent) {
+        } else if (part instanceof LastHttpContent last) {
+            logged.received(last.trailingHeaders());
             client.write(part);
             end(instanceReusable && requestSent && !halfClosePassed);
             client.exchangeEnded(clientReusable);
@@ -226,7 +233,7 @@ final class Exchange {
         var response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, head.status());
         ForwardedHeaders.removeHopByHop(response.headers().set(head.headers()));
         if (head.status().code() == 101) {
-            lease.responded(101);
+            logged.responded();
             ForwardedHeaders.upgrade(response.headers());
             lease.addHeaders(response.headers());
             client.write(response);
@@ -241,8 +248,9 @@ final class Exchange {
     }
 
     private void respond(HttpResponse head) {
-        lease.responded(head.status().code());
         var headers = head.headers();
+        logged.responded();
+        logged.received(headers);
         boolean sized =
                 request.isHead() || HttpCodecs.isBodiless(head) || headers.contains(HttpHeaderNames.CONTENT_LENGTH);
         instanceReusable = HttpUtil.isKeepAlive(head)
@@ -317,10 +325,12 @@ final class Exchange {
             }
         } else if (idleMillis > silenceMillisMax(timeouts, halfClosed)) {
             noteFailure("sent nothing for %d s".formatted(idleMillis / 1_000));
+            logged.responded();
             fail(504, "The service did not respond in time.");
         } else if (halfClosed && idleMillis > GRACE_MILLIS && instance != null && !halfClosePassed) {
             // Only the instance knows whether to respond, or to cancel a long poll whose client has left.
             halfClosePassed = instance.connection().finishOutput();
+            logged.clientLeft = halfClosePassed;
         }
     }
 
@@ -337,9 +347,8 @@ final class Exchange {
     }
 
     private void fail(Rejection rejection) {
-        lease.responded(rejection.status());
         if (rejection.status() >= 500) {
-            client.logFailure(failure);
+            logged.cause = failure;
         }
         abort();
         if (body == Body.NOT_STARTED) {

@@ -18,11 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class Grpc {
     private static final String TYPE = "application/grpc";
 
+    private static final AsciiString STATUS = AsciiString.cached("grpc-status");
+
     private static final int UNKNOWN = 2;
     private static final int PERMISSION_DENIED = 7;
     private static final int UNIMPLEMENTED = 12;
     private static final int INTERNAL = 13;
     private static final int UNAVAILABLE = 14;
+    private static final int DATA_LOSS = 15;
     private static final int UNAUTHENTICATED = 16;
 
     private Grpc() {}
@@ -32,6 +35,12 @@ final class Grpc {
         return AsciiString.regionMatchesAscii(contentType, true, 0, TYPE, 0, TYPE.length())
                 && (Objects.requireNonNull(contentType).length() == TYPE.length()
                         || "+;".indexOf(contentType.charAt(TYPE.length())) >= 0);
+    }
+
+    /** Returns whether headers or trailers end a call with a status that blames the server. */
+    static boolean isServerError(HttpHeaders headers) {
+        int status = headers.getInt(STATUS, 0);
+        return status == UNKNOWN || status == INTERNAL || status == UNAVAILABLE || status == DATA_LOSS;
     }
 
     /** Returns a response of the form "Trailers-Only". */
@@ -58,6 +67,6 @@ final class Grpc {
                     default -> UNKNOWN;
                 };
         var message = URLEncoder.encode(String.valueOf(rejection.getMessage()), StandardCharsets.UTF_8);
-        headers.setInt("grpc-status", status).set("grpc-message", message.replace('+', ' '));
+        headers.setInt(STATUS, status).set("grpc-message", message.replace('+', ' '));
     }
 }

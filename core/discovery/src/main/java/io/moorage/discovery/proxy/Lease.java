@@ -19,8 +19,8 @@ interface Lease {
     /** Keeps further attempts from a service's last instance, because the request may have crashed the current one. */
     void spareLastInstance();
 
-    /** Notes that the response has begun, or that the connection is open. */
-    default void responded(int status) {}
+    /** Notes that the instance has accepted a TCP connection. */
+    default void connected() {}
 
     /** Adds the proxy's own headers to the response of the current instance. */
     default void addHeaders(HttpHeaders response) {}

@@ -46,7 +46,7 @@ public final class QueueRelay implements AutoCloseable {
     private final Connector connector = new Connector(loop);
     private final ConnectionPool pool = new ConnectionPool(loop, connector);
     private final RequestLog log = new RequestLog(Optional.empty());
-    private final Balancer balancer = new Balancer();
+    private final Balancer balancer = new Balancer(log.counts);
     private final Map<Name, Open> open = new HashMap<>();
     private final BlockingQueue<Unverified> unverified = new LinkedBlockingQueue<>();
     private final Poller verifier = new Poller("owners of connections");

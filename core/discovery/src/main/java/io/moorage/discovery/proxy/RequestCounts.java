@@ -1,69 +1,64 @@
 package io.moorage.discovery.proxy;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
-/** The outcomes of a service's requests since the last report. Not thread-safe. */
+/** The counts of all workloads, for the masters and for the proxy's own metrics. Thread-safe. */
 final class RequestCounts {
-    /** A latency keeps this many binary digits, so its bucket is at most an eighth too high. */
-    private static final int SIGNIFICANT_BITS = 4;
+    /** The requests for which no route was found. They are not reported. */
+    final Counters unrouted = new Counters(WorkloadCounts.STATUSES);
 
-    private final Map<Long, Integer> latencyMicros = new TreeMap<>();
-    private int requests;
-    private int errors;
-    private int rejected;
-    private String rejectedFor = "";
+    private final Map<String, WorkloadCounts> byId = new ConcurrentHashMap<>();
 
-    void responded(int status, long nanos) {
-        requests++;
-        errors += status >= 500 ? 1 : 0;
-        long micros = nanos / 1000;
-        int dropped = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(micros) - SIGNIFICANT_BITS);
-        latencyMicros.merge(((micros >> dropped) + 1) << dropped, 1, Integer::sum);
+    /** The route remembers the result, which saves its further requests the lookup. */
+    WorkloadCounts of(Routes.Route route) {
+        var counts = route.counts;
+        if (counts == null || counts.dropped) {
+            counts = of(route.service);
+            route.counts = counts;
+        }
+        return counts;
     }
 
-    void rejected(String cause) {
-        requests++;
-        errors++;
-        rejected++;
-        rejectedFor = cause;
+    WorkloadCounts of(String id) {
+        return byId.computeIfAbsent(id, WorkloadCounts::new);
     }
 
-    /** Counts a request whose client left before the response. */
-    void abandoned() {
-        requests++;
+    /** Returns what was counted since the last call, and drops the idle workloads that have no route any more. */
+    List<ObjectNode> take(Supplier<Set<String>> routed) {
+        var samples = new ArrayList<ObjectNode>();
+        byId.values().forEach(counts -> counts.take(samples::add));
+        if (byId.values().stream().anyMatch(WorkloadCounts::isIdle)) {
+            var kept = routed.get();
+            byId.forEach((id, counts) -> {
+                if (counts.isIdle() && !kept.contains(id)) {
+                    byId.remove(id);
+                    counts.dropped = true;
+                }
+            });
+        }
+        return samples;
     }
 
-    boolean isEmpty() {
-        return requests == 0;
-    }
-
-    /** Returns the counts and resets them. */
-    ObjectNode take() {
-        var json = JsonNodeFactory.instance
-                .objectNode()
-                .put("requests", requests)
-                .put("errors", errors)
-                .put("rejected", rejected)
-                .put("rejectedFor", rejectedFor);
-        var buckets = json.putArray("latencyMicros");
-        latencyMicros.forEach((bound, count) -> buckets.addArray().add(bound).add(count));
-        latencyMicros.clear();
-        requests = 0;
-        errors = 0;
-        rejected = 0;
-        return json;
-    }
-
-    /** Adds counts that were taken. */
-    void restore(ObjectNode json) {
-        requests += json.path("requests").asInt();
-        errors += json.path("errors").asInt();
-        rejected += json.path("rejected").asInt();
-        json.path("latencyMicros")
-                .forEach(bucket -> latencyMicros.merge(
-                        bucket.path(0).asLong(), bucket.path(1).asInt(), Integer::sum));
+    /** Returns the totals in Prometheus' text format. */
+    String metrics() {
+        var text = new StringBuilder("# TYPE moorage_proxy_requests_total counter\n");
+        var all = new TreeMap<>(Map.of("", unrouted));
+        byId.forEach((id, counts) -> all.put(id, counts.byStatus));
+        all.forEach((id, byStatus) -> {
+            for (int status = 0; status < WorkloadCounts.STATUSES; status++) {
+                long count = byStatus.get(status);
+                if (count > 0) {
+                    text.append("moorage_proxy_requests_total{app=\"%s\",code=\"%d\"} %d\n".formatted(id, status, count));
+                }
+            }
+        });
+        return text.toString();
     }
 }

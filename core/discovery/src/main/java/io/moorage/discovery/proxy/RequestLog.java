@@ -2,19 +2,17 @@ package io.moorage.discovery.proxy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.moorage.discovery.catalog.EventLoop;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.InetSocketAddress;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,11 +21,11 @@ import org.slf4j.LoggerFactory;
 public final class RequestLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestLog.class);
     private static final int QUEUED_MAX = 10_000;
-    private static final int SERIES_MAX = 20_000;
     private static final int TEXT_LENGTH_MAX = 1_000;
 
+    final RequestCounts counts = new RequestCounts();
+
     private final Optional<Writer> out;
-    private final Map<Series, LongAdder> requests = new ConcurrentHashMap<>();
     private final FailureLog failures = new FailureLog();
     private final LongAdder dropped = new LongAdder();
     private final ThreadPoolExecutor writer = new ThreadPoolExecutor(
@@ -39,8 +37,6 @@ public final class RequestLog implements AutoCloseable {
             Thread.ofPlatform().daemon().name("access-log").factory());
     private @Nullable EventLoop metricsLoop;
 
-    private record Series(String app, int status) {}
-
     /** A request in progress, confined to its event loop. The status stays 0 if the client gets no response. */
     static final class Entry {
         private final long beganNanos = System.nanoTime();
@@ -48,13 +44,45 @@ public final class RequestLog implements AutoCloseable {
         String method = "";
         String host = "";
         String uri = "";
-        String app = "";
+        Routes.@Nullable Route route;
         int status;
         /** Why the instance gave no complete response, or empty. */
         String cause = "";
+        /** That of the instance which was chosen last, or empty. */
+        String release = "";
+        /** Whether the instance was told that the client has closed its side. What follows is not its fault. */
+        boolean clientLeft;
+
+        private long latencyNanos = ReleaseCounts.NO_LATENCY;
+        private long uploadBeganNanos;
+        private long uploadNanos = -1;
+        private boolean grpcFailed;
 
         Entry(String client) {
             this.client = client;
+        }
+
+        /** Notes a part of the request's body. An upload or a client's stream does not count as latency. */
+        void uploaded() {
+            long now = System.nanoTime();
+            uploadBeganNanos = uploadNanos < 0 ? now : uploadBeganNanos;
+            uploadNanos = now - uploadBeganNanos;
+        }
+
+        /** Notes that the instance's response has begun, or that it took too long. */
+        void responded() {
+            if (latencyNanos == ReleaseCounts.NO_LATENCY) {
+                latencyNanos = System.nanoTime() - beganNanos - Math.max(0, uploadNanos);
+            }
+        }
+
+        /** Takes the headers or trailers of the instance's response. */
+        void received(HttpHeaders headers) {
+            grpcFailed |= Grpc.isServerError(headers);
+        }
+
+        private boolean isError() {
+            return !clientLeft && (status >= 500 || grpcFailed || !cause.isEmpty());
         }
     }
 
@@ -76,13 +104,17 @@ public final class RequestLog implements AutoCloseable {
     }
 
     void add(Entry entry) {
-        var series = new Series(entry.app, entry.status);
-        if (requests.size() >= SERIES_MAX && !requests.containsKey(series)) {
-            series = new Series("", entry.status);
+        var route = entry.route;
+        var app = route == null ? "" : route.service;
+        if (route == null) {
+            counts.unrouted.increment(entry.status);
+        } else {
+            var workload = counts.of(route);
+            workload.byStatus.increment(entry.status);
+            workload.of(entry.release).add(entry.isError(), entry.latencyNanos);
         }
-        requests.computeIfAbsent(series, key -> new LongAdder()).increment();
         if (!entry.cause.isEmpty()) {
-            failures.add(entry.app, entry.status, entry.cause, System.nanoTime())
+            failures.add(app, entry.status, entry.cause, System.nanoTime())
                     .ifPresent(LOG::warn);
         }
         if (out.isPresent()) {
@@ -94,7 +126,7 @@ public final class RequestLog implements AutoCloseable {
                     .put("method", cut(entry.method))
                     .put("host", cut(entry.host))
                     .put("path", cut(entry.uri.split("\\?", 2)[0]))
-                    .put("app", entry.app)
+                    .put("app", app)
                     .put("status", entry.status)
                     .put("millis", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - entry.beganNanos));
             if (!entry.cause.isEmpty()) {
@@ -109,18 +141,9 @@ public final class RequestLog implements AutoCloseable {
     }
 
     String metrics() {
-        return requests.entrySet().stream()
-                .map(one -> "moorage_proxy_requests_total{app=\"%s\",code=\"%d\"} %d\n"
-                        .formatted(
-                                one.getKey().app(),
-                                one.getKey().status(),
-                                one.getValue().sum()))
-                .sorted()
-                .collect(Collectors.joining(
-                        "",
-                        "# TYPE moorage_proxy_requests_total counter\n",
-                        "# TYPE moorage_proxy_log_lines_dropped_total counter\nmoorage_proxy_log_lines_dropped_total %d\n"
-                                .formatted(dropped.sum())));
+        return counts.metrics()
+                + "# TYPE moorage_proxy_log_lines_dropped_total counter\nmoorage_proxy_log_lines_dropped_total %d\n"
+                        .formatted(dropped.sum());
     }
 
     private void write(Writer file, String line) {

@@ -1,5 +1,6 @@
 package io.moorage.discovery.proxy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.discovery.catalog.Scale;
 import io.moorage.discovery.catalog.Service;
@@ -33,8 +34,8 @@ final class RequestQueue {
     private final Map<String, Integer> active = new HashMap<>();
     private final Map<Service.Backend, Long> failedAt = new HashMap<>();
     private final Deque<Ticket> waiting = new ArrayDeque<>();
-    private final RequestCounts counts = new RequestCounts();
     private final Runnable demandRose;
+    private final Consumer<String> rejected;
     private int running;
     private int peak;
     private int reportedPeak;
@@ -47,8 +48,12 @@ final class RequestQueue {
         CONNECTION
     }
 
-    /** @param demandRose called when the masters should get a report at once */
-    RequestQueue(Runnable demandRose) {
+    /**
+     * @param demandRose called when the masters should get a report at once
+     * @param rejected called with the limit that a request has reached
+     */
+    RequestQueue(Runnable demandRose, Consumer<String> rejected) {
+        this.rejected = rejected;
         this.demandRose = demandRose;
     }
 
@@ -60,12 +65,10 @@ final class RequestQueue {
     private final class Ticket implements Lease {
         private final Supplier<Optional<Routes.Route>> route;
         private final Kind kind;
-        private final long arrivedAt = System.nanoTime();
         private Service.@Nullable Backend current;
         private @Nullable Callbacks callbacks;
         private long waitingSince;
         private boolean attempted;
-        private boolean counted;
         /** Only the client's loop writes it. */
         private boolean released;
 
@@ -89,11 +92,6 @@ final class RequestQueue {
         /** The repeated request waits for a replacement instead. */
         @Override
         public void spareLastInstance() {}
-
-        @Override
-        public void responded(int status) {
-            count(this, status);
-        }
 
         @Override
         public void release() {
@@ -149,10 +147,6 @@ final class RequestQueue {
             waiting.remove(ticket);
         }
         vacate(ticket);
-        if (!ticket.counted && ticket.attempted) {
-            ticket.counted = true;
-            counts.abandoned();
-        }
         dispatch();
     }
 
@@ -167,13 +161,6 @@ final class RequestQueue {
     private synchronized void avoid(Ticket ticket) {
         if (ticket.current != null) {
             failedAt.put(ticket.current, System.nanoTime());
-        }
-    }
-
-    private synchronized void count(Ticket ticket, int status) {
-        if (!ticket.counted) {
-            ticket.counted = true;
-            counts.responded(status, System.nanoTime() - ticket.arrivedAt);
         }
     }
 
@@ -241,8 +228,7 @@ final class RequestQueue {
     }
 
     private void reject(Ticket ticket, String cause, String message, int retryAfterSeconds) {
-        ticket.counted = true;
-        counts.rejected(cause);
+        rejected.accept(cause);
         ticket.deliver(callbacks -> callbacks.giveUp().accept(Rejection.unavailable(message, retryAfterSeconds)));
     }
 
@@ -255,12 +241,13 @@ final class RequestQueue {
         return new HashSet<>(active.keySet());
     }
 
-    /** Returns what has happened since the last report, or empty if the masters already know that nothing does. */
+    /** Returns the load since the last report, or empty if the masters already know that there is none. */
     synchronized Optional<ObjectNode> report() {
-        if (peak == 0 && reportedPeak == 0 && counts.isEmpty()) {
+        if (peak == 0 && reportedPeak == 0) {
             return Optional.empty();
         }
-        var json = counts.take()
+        var json = JsonNodeFactory.instance
+                .objectNode()
                 .put("running", running)
                 .put("waiting", waiting.size())
                 .put("peak", peak);
@@ -269,9 +256,8 @@ final class RequestQueue {
         return Optional.of(json);
     }
 
-    /** Makes the next report include one that the masters did not get. */
-    synchronized void unreported(ObjectNode report) {
-        counts.restore(report);
+    /** Makes sure that a report follows one that the masters did not get. */
+    synchronized void unreported() {
         reportedPeak = Math.max(1, reportedPeak);
     }
 }

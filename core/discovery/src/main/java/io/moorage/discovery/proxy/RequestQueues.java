@@ -6,7 +6,6 @@ import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.discovery.catalog.Poller;
 import io.moorage.discovery.catalog.Registration;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,23 +14,30 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The queues of all services that follow their requests, and the thread that reports their load. Thread-safe. */
-final class RequestQueues implements AutoCloseable {
-    private static final Duration REPORT_PAUSE = Duration.ofMillis(200);
+/** The queues of all services that follow their requests. Thread-safe. */
+final class RequestQueues {
     private static final int SERVICES_PER_REPORT_MAX = 100;
 
     private final Map<String, RequestQueue> byService = new ConcurrentHashMap<>();
-    private final Poller reporter = new Poller("reports of requests");
+    private final Runnable demandRose;
+    private final RequestCounts counts;
     private volatile Runnable waitingBegan = () -> {};
 
+    /** @param demandRose called when the masters should get a report at once */
+    RequestQueues(Runnable demandRose, RequestCounts counts) {
+        this.demandRose = demandRose;
+        this.counts = counts;
+    }
+
     /** @param routesPoller woken when a request waits, so that it can follow the catalog without a pause */
-    void start(Registration registration, MasterApi masters, Poller routesPoller) {
+    void start(Poller routesPoller) {
         waitingBegan = routesPoller::wake;
-        reporter.start(REPORT_PAUSE, () -> report(registration, masters));
     }
 
     RequestQueue of(String service) {
-        return byService.computeIfAbsent(service, absent -> new RequestQueue(reporter::wake));
+        return byService.computeIfAbsent(
+                service,
+                id -> new RequestQueue(demandRose, cause -> counts.of(id).rejected(cause)));
     }
 
     /** Call it when routes have changed, and periodically. */
@@ -68,7 +74,7 @@ final class RequestQueues implements AutoCloseable {
         return byService.values().stream().anyMatch(RequestQueue::hasWaiting);
     }
 
-    private void report(Registration registration, MasterApi masters) throws IOException {
+    void report(Registration registration, MasterApi masters) throws IOException {
         var reports = new ArrayList<ObjectNode>();
         byService.forEach((id, queue) -> queue.report().ifPresent(report -> reports.add(report.put("id", id))));
         int sent = 0;
@@ -80,15 +86,10 @@ final class RequestQueues implements AutoCloseable {
             }
         } finally {
             reports.subList(sent, reports.size())
-                    .forEach(report -> of(report.path("id").asText()).unreported(report));
+                    .forEach(report -> of(report.path("id").asText()).unreported());
         }
         if (hasWaiting()) {
             waitingBegan.run();
         }
-    }
-
-    @Override
-    public void close() {
-        reporter.close();
     }
 }

@@ -21,10 +21,11 @@ interface Router {
         public Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged) throws Rejection {
             var route =
                     lookup.apply(balancer.routes()).orElseThrow(() -> new Rejection(404, "No service has this port."));
-            logged.app = route.service;
+            logged.route = route;
             checkAllowed(route, head, client);
             ForwardedHeaders.rewrite(head, client, head.uri(), "");
-            return balancer.request(route, head, lookup.andThen(found -> found.filter(route::mayPassRequestsTo)));
+            return balancer.request(
+                    route, head, logged, lookup.andThen(found -> found.filter(route::mayPassRequestsTo)));
         }
     }
 
@@ -71,12 +72,13 @@ interface Router {
                 throw new Rejection(308, "Use HTTPS.", httpsUrl(head));
             }
             var service = match.entry().route().service;
-            logged.app = service;
+            logged.route = match.entry().route();
             checkAllowed(match.entry().route(), head, client);
             ForwardedHeaders.rewrite(head, client, match.uri(), match.stripped());
             return balancer.request(
                     match.entry().route(),
                     head,
+                    logged,
                     routes -> Optional.ofNullable(routes.byHost().get(host))
                             .flatMap(current -> current.entry(rule.path()))
                             .filter(entry -> entry.route().service.equals(service)

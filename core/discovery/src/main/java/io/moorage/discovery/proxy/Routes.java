@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The service behind each host name, path and service port. Of several claims, the first wins.
@@ -35,6 +36,9 @@ record Routes(
         final String service;
         final Service.Port port;
         final Scale scale;
+        /** Set by {@link RequestCounts} at the first request. */
+        volatile @Nullable WorkloadCounts counts;
+
         private final Networks allowed;
         // Routes are rebuilt at every change, which must not favour the first instance.
         private int next = ThreadLocalRandom.current().nextInt();
@@ -108,10 +112,19 @@ record Routes(
         return config.groups().isEmpty() || !Collections.disjoint(config.groups(), port.groups());
     }
 
+    /** Returns the IDs of the services that get requests or TCP connections. */
+    Set<String> services() {
+        return services(route -> true);
+    }
+
     /** Returns the IDs of the services that follow their requests. */
     Set<String> scaledServices() {
+        return services(route -> route.scale.followsRequests());
+    }
+
+    private Set<String> services(Predicate<Route> selected) {
         return Stream.concat(byPort.values().stream(), byHost.values().stream().flatMap(Site::routes))
-                .filter(route -> route.scale.followsRequests())
+                .filter(selected)
                 .map(route -> route.service)
                 .collect(Collectors.toSet());
     }

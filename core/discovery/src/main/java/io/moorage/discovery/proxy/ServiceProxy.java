@@ -33,7 +33,7 @@ public final class ServiceProxy implements AutoCloseable {
     /** All threads share the balancer's lock and one heap. */
     private static final int THREADS_MAX = 8;
 
-    private final Balancer balancer = new Balancer();
+    private final Balancer balancer;
     private final Poller poller = new Poller("proxy routes");
     private final Poller certificatePoller = new Poller("certificates");
     private final Poller challengePoller = new Poller("ACME challenges");
@@ -51,6 +51,7 @@ public final class ServiceProxy implements AutoCloseable {
             throws IOException {
         this.loop = loop;
         this.config = config;
+        balancer = new Balancer(log.counts);
         var masters = clients.get();
         registration = new Registration(masters);
         catalog = new Catalog<>(masters, "&addressLists=true", Service.class);

@@ -32,7 +32,7 @@ final class Tunnel {
         client.closeFuture().addListener(left);
         attempt(client, connector, lease, instance -> {
             client.closeFuture().removeListener(left);
-            lease.responded(0);
+            lease.connected();
             join(client, instance, lease, timeouts, false);
         });
     }

@@ -11,6 +11,7 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Masters that serve a catalog which the test sets. */
 public final class FakeMasters implements MasterApi {
@@ -19,6 +20,7 @@ public final class FakeMasters implements MasterApi {
     private List<Service> services = List.of();
     private List<DiscoveredTask> tasks = List.of();
     private final List<JsonNode> loads = new ArrayList<>();
+    private final List<JsonNode> samples = new ArrayList<>();
     private int revision;
     private boolean down;
     private String lastRequest = "";
@@ -46,9 +48,16 @@ public final class FakeMasters implements MasterApi {
         return loads.isEmpty() ? JSON.createObjectNode() : loads.getLast();
     }
 
-    /** Returns the sum of a field over all reports of load. */
+    /** Returns the sum of a field over all reports of load and traffic. */
     public synchronized int total(String field) {
-        return loads.stream().mapToInt(load -> load.path(field).asInt()).sum();
+        return Stream.concat(loads.stream(), samples.stream())
+                .mapToInt(load -> load.path(field).asInt())
+                .sum();
+    }
+
+    /** Returns the counted requests of all reports of traffic. */
+    public synchronized List<JsonNode> samples() {
+        return List.copyOf(samples);
     }
 
     @Override
@@ -57,6 +66,7 @@ public final class FakeMasters implements MasterApi {
             throw new IOException("No master responds.");
         }
         body.path("services").forEach(loads::add);
+        body.path("traffic").forEach(report -> report.path("samples").forEach(samples::add));
         return JSON.createObjectNode();
     }
 

@@ -49,6 +49,8 @@ final class ProxyFixture implements AutoCloseable {
     final StringWriter accessLog = new StringWriter();
     final RequestLog log = new RequestLog(Optional.of(accessLog));
     final ServiceProxy proxy;
+    /** That of the instance, from the next {@link #serve} on. */
+    String release = "";
 
     private final ServerSocket instance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new ArrayList<>();
@@ -85,7 +87,7 @@ final class ProxyFixture implements AutoCloseable {
     }
 
     void serve(boolean http, List<String> allowed, Service.HostRoute... routes) throws IOException {
-        var backends = List.of(new Service.Backend("one", "localhost", instance.getLocalPort()));
+        var backends = List.of(new Service.Backend("one", "localhost", instance.getLocalPort(), release, false));
         var port = new Service.Port(tcpPort, http, List.of("web.test"), List.of(), backends, List.of(routes), allowed);
         masters.serve(new Service("/web", List.of(port), List.of(), 0));
         proxy.poll();

@@ -95,7 +95,7 @@ class RequestQueueTest {
         instance.send(OK);
         assertThat(client.until("||ok")).startsWith("HTTP/1.1 200");
         awaitLoad(0, 0);
-        assertThat(fixture.masters.total("requests")).isEqualTo(1);
+        Await.until("the request is reported", () -> fixture.masters.total("requests") == 1);
     }
 
     @Test
@@ -238,7 +238,6 @@ class RequestQueueTest {
 
         awaitLoad(1, 0);
         assertThat(fixture.masters.load().path("peak").asInt()).isEqualTo(1);
-        assertThat(fixture.masters.total("requests")).isZero();
     }
 
     @Test
