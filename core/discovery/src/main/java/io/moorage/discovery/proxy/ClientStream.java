@@ -41,6 +41,10 @@ final class ClientStream extends ClientSide {
     private boolean headRead;
     private boolean grpc;
     private boolean bodiless;
+
+    /** Whether the client may take the response as slowly as it likes, as gRPC's flow control intends. */
+    private boolean paced;
+
     private boolean finished;
     private boolean delivered;
 
@@ -142,9 +146,8 @@ final class ClientStream extends ClientSide {
                 reset(Http2Error.NO_ERROR); // Only asks the client to stop sending (RFC 9113, section 8.1).
             }
         } else if (exchange == null || !channel.isWritable()) {
-            boolean call = exchange != null && exchange.isGrpcCall();
             if (idleMillis
-                    > (call
+                    > (paced
                             ? ProxyConfig.Timeouts.SILENCE_MILLIS
                             : setup.timeouts().client().toMillis())) {
                 reset(Http2Error.CANCEL);
@@ -158,6 +161,7 @@ final class ClientStream extends ClientSide {
 
     @Override
     boolean writeHead(HttpResponse response, boolean reusable, boolean http11) {
+        paced = exchange != null && exchange.isGrpcCall();
         write(response);
         logStatus(response.status().code());
         return false;
@@ -222,6 +226,7 @@ final class ClientStream extends ClientSide {
     private void reset(Http2Error error) {
         finish();
         channel.writeAndFlush(new DefaultHttp2ResetFrame(error));
+        channel.close(); // Also if the client never reads that frame.
     }
 
     private void finish() {

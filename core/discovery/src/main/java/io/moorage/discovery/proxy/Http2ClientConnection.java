@@ -45,6 +45,7 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter {
     private boolean draining;
     private long idleMillis;
     private long drainMillis;
+    private long unwritableMillis;
 
     Http2ClientConnection(Channel channel, ClientSide.Setup setup) {
         this.channel = channel;
@@ -94,6 +95,11 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        unwritableMillis = 0;
+    }
+
+    @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event == Listener.Signal.TICK) {
             tick();
@@ -112,7 +118,10 @@ final class Http2ClientConnection extends ChannelInboundHandlerAdapter {
     private void tick() {
         idleMillis = streams.isEmpty() ? idleMillis + Listener.TICK_MILLIS : 0;
         List.copyOf(streams).forEach(ClientStream::tick);
-        if (draining) {
+        unwritableMillis += channel.isWritable() ? 0 : Listener.TICK_MILLIS;
+        if (unwritableMillis > setup.timeouts().client().toMillis()) {
+            Sockets.reset(channel);
+        } else if (draining) {
             drainMillis += Listener.TICK_MILLIS;
             if (drainMillis == ClientSide.DRAIN_IDLE_MILLIS) {
                 channel.writeAndFlush(new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR));

@@ -181,6 +181,9 @@ final class Http2InstanceConnection extends ChannelInboundHandlerAdapter impleme
                 bodiless |= HttpCodecs.isBodiless(response);
                 dataDue = !bodiless && HttpUtil.getContentLength(response, 0L) > 0;
             }
+            if (frame.isEndStream()) {
+                checkComplete();
+            }
             pass(response);
             if (!responded) {
                 pass(LastHttpContent.EMPTY_LAST_CONTENT);
@@ -203,10 +206,14 @@ final class Http2InstanceConnection extends ChannelInboundHandlerAdapter impleme
         }
 
         private void end(LastHttpContent last) {
+            checkComplete();
+            pass(last);
+        }
+
+        private void checkComplete() {
             if (dataDue) {
                 throw new IllegalArgumentException("The body is missing.");
             }
-            pass(last);
         }
 
         private void pass(HttpObject part) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.moorage.discovery.catalog.FakeMasters;
 import io.moorage.discovery.catalog.MasterApi;
+import io.moorage.discovery.catalog.Scale;
 import io.moorage.discovery.catalog.Service;
 import io.moorage.testing.Ports;
 import io.moorage.testing.TestCertificate;
@@ -93,6 +94,17 @@ final class ProxyFixture implements AutoCloseable {
         proxy.poll();
     }
 
+    /** Returns the one instance under this key. */
+    Service.Backend backend(String key, boolean http2) {
+        return new Service.Backend(key, "127.0.0.1", instance.getLocalPort(), "", http2);
+    }
+
+    void serve(Scale scale, Service.Backend... backends) throws IOException {
+        var port = new Service.Port(0, true, List.of("web.test"), List.of(), List.of(backends), List.of(), List.of());
+        masters.serve(new Service("/web", List.of(port), List.of(), 0, List.of(), scale, false));
+        proxy.poll();
+    }
+
     void offer(String host, String role, TestCertificate own) throws IOException, GeneralSecurityException {
         var base64 = Base64.getEncoder();
         var chain = List.of(base64.encodeToString(own.certificate().getEncoded()));
@@ -150,16 +162,21 @@ final class ProxyFixture implements AutoCloseable {
         return connect(proxy.httpPort()).send(request);
     }
 
+    Http2Peer http2() throws IOException {
+        return Http2Peer.client(connect(proxy.httpPort()));
+    }
+
     Peer connect(int port) throws IOException {
         return peer(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
     /** An empty name sends no SNI. */
-    Peer https(SSLContext context, String name, String protocol) throws IOException {
+    Peer https(SSLContext context, String name, String protocol, String... applications) throws IOException {
         var socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", proxy.httpsPort());
         var parameters = socket.getSSLParameters();
         parameters.setServerNames(name.isEmpty() ? List.of() : List.of(new SNIHostName(name)));
         parameters.setProtocols(new String[] {protocol});
+        parameters.setApplicationProtocols(applications);
         socket.setSSLParameters(parameters);
         var peer = peer(socket);
         socket.startHandshake();
@@ -174,6 +191,7 @@ final class ProxyFixture implements AutoCloseable {
     private Peer peer(Socket socket) throws IOException {
         sockets.add(socket);
         socket.setSoTimeout(READ_MILLIS);
+        socket.setTcpNoDelay(true);
         return new Peer(socket);
     }
 

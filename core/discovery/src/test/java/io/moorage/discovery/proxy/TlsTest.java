@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
@@ -97,6 +98,30 @@ class TlsTest {
         assertThat(server.head()).startsWith("GET /a ").contains("X-Forwarded-Prefix: /api|");
         server.send(OK);
         client.until("ok");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TLSv1.2, h2, h2", "TLSv1.3, http/1.1 h2, h2", "TLSv1.3, http/1.1, http/1.1"})
+    void shouldOfferHttp2(String protocol, String offered, String chosen) throws Exception {
+        var client = through.https(TestCertificate.trusting(first), "web.test", protocol, offered.split(" ", -1));
+
+        assertThat(((SSLSocket) client.socket()).getApplicationProtocol()).isEqualTo(chosen);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"web.test, true", "other.test, true", "a.other.test, false", "plain.test, false", "none.test, false"})
+    void shouldServeEveryHttpsHostOfItsCertificateOverHttp2(String host, boolean served) throws Exception {
+        var wildcard = TestCertificate.of("web.test", "*.test");
+        through.serve(WEB, OTHER, new HostRoute("a.other.test", "", "", "tls", true), new HostRoute("plain.test", "", "", "", true));
+        through.offer("web.test", "red", wildcard);
+        through.offer("a.other.test", "blue", TestCertificate.of("a.other.test"));
+        var client = Http2Peer.client(through.https(TestCertificate.trusting(wildcard), "web.test", "TLSv1.3", "h2"));
+
+        client.headers(1, ":method=GET|:scheme=https|:path=/api|:authority=" + host, true);
+        if (served) {
+            assertThat(through.accept().send(OK).head()).contains("host: " + host, "X-Forwarded-Proto: https");
+        }
+        assertThat(client.next()).startsWith("HEADERS 1 :status=" + (served ? 200 : 421));
     }
 
     @Test
