@@ -52,6 +52,7 @@
     <module>frameworks/engines</module>
     <module>frameworks/pools</module>
     <module>frameworks/applications</module>
+    <module>frameworks/repositories</module>
     <module>frameworks/mesos-driver</module>
     <module>frameworks/spark</module>
     <module>agent/engine</module>

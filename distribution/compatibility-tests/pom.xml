@@ -61,6 +61,12 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-repositories</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The upgrade test runs its moor.jar. -->
     <dependency>
       <groupId>io.moorage</groupId>

@@ -25,6 +25,7 @@ class DependencyRulesTest {
         "io.moorage.engines..",
         "io.moorage.pools..",
         "io.moorage.applications..",
+        "io.moorage.repositories..",
         "io.moorage.framework..",
         "io.moorage.binpacking..",
         "io.moorage.plugin.."
@@ -35,7 +36,8 @@ class DependencyRulesTest {
         "io.moorage.batch..",
         "io.moorage.engines..",
         "io.moorage.pools..",
-        "io.moorage.applications.."
+        "io.moorage.applications..",
+        "io.moorage.repositories.."
     };
     private static final String SHARED = "io.moorage.framework..";
     private static final Set<String> PF4J_FOR_PLUGINS =

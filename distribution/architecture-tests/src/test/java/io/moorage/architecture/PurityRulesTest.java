@@ -26,6 +26,7 @@ class PurityRulesTest {
         "io.moorage.engines.model..",
         "io.moorage.engines.records..",
         "io.moorage.applications..",
+        "io.moorage.repositories..",
         "io.moorage.pools.cost..",
         "io.moorage.pools.fleet..",
         "io.moorage.pools.growth..",

@@ -19,6 +19,7 @@ final class PluginFormats {
                 classesOf("frameworks/engines"),
                 classesOf("frameworks/pools"),
                 classesOf("frameworks/applications"),
+                classesOf("frameworks/repositories"),
                 classesOf("plugins/cni")
             },
             PluginFormats.class.getClassLoader());
@@ -37,6 +38,7 @@ final class PluginFormats {
                 table("pools-cost", record("pools.cost.CostLedger$Hour")),
                 table("pools-charged", record("pools.cost.CostLedger$Progress")),
                 table("application-status", record("applications.Status")),
+                table("repository-status", record("repositories.Status")),
                 plainJson("cni-namespace", record("plugin.cni.NetworkNamespace$State")));
     }
 

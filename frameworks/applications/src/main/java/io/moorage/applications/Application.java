@@ -41,6 +41,12 @@ public record Application(
         @FieldInfo("The application or environment from whose snapshots this environment's new volumes start.")
         Optional<String> volumesFrom,
 
+        @FieldInfo("The host name for an environment's shortest one. Each other gets its first label and a hyphen before it.")
+        Optional<String> host,
+
+        @FieldInfo("Any text. An archive's request that has one starts no release if it is repeated.")
+        Optional<String> key,
+
         @FieldInfo("Where the files are. A request from another origin needs 'takeOver'.")
         Optional<String> origin,
 

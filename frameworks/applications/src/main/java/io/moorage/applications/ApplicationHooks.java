@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Environment;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.operator.OperatorHooks;
 import io.moorage.workload.operator.StoredWorkload;
@@ -45,6 +46,14 @@ final class ApplicationHooks implements OperatorHooks {
 
     @Override
     public Optional<ObjectNode> submissionOf(String action, JsonNode arguments, StoredWorkload workload) {
+        if (action.equals(ApplicationOperator.EXPIRE)) {
+            if (Environment.ofId(workload.id()).isEmpty()) {
+                throw new RejectedException(
+                        422,
+                        "Cannot expire application '%s': only an environment can. Use 'moor rm'.".formatted(workload.id()));
+            }
+            return Optional.empty();
+        }
         var request = action.equals("rollback")
                 ? ReleaseHistory.rollback(workload, arguments)
                 : ReleaseHistory.promotion(workload, arguments);

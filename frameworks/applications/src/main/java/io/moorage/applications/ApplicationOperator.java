@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.pf4j.Extension;
 
 /** The operator of applications. Each request starts a release, which replaces an unfinished one. */
 @Extension
 public final class ApplicationOperator extends Operator<Application, Status> {
     static final String KIND = "application";
+    static final String EXPIRE = "expire";
 
     public ApplicationOperator() {
         super(KIND, Application.class, Status.FIRST);
@@ -27,7 +29,9 @@ public final class ApplicationOperator extends Operator<Application, Status> {
 
     @Override
     protected List<Action> actions() {
-        return ReleaseHistory.ACTIONS;
+        var expire = action(EXPIRE, "Remove an environment now, and destroy its volumes.")
+                .withConfirmation("Its volumes are destroyed.");
+        return Stream.concat(ReleaseHistory.ACTIONS.stream(), Stream.of(expire)).toList();
     }
 
     @Override
@@ -51,6 +55,10 @@ public final class ApplicationOperator extends Operator<Application, Status> {
         if (context.submission().number() != status.submission()) {
             Changes.keep(context, child -> true);
             next = accept(request, status, context);
+        } else if (context.requested(EXPIRE).isPresent()) {
+            Changes.keep(context, child -> true);
+            context.report(EXPIRE, Action.Result.done("%s has expired.".formatted(context.id())));
+            next = status.expiringAt(context.now());
         } else if (status.expiresAt().filter(at -> !at.isAfter(context.now())).isPresent()) {
             expire(status, context);
             return status;
@@ -71,8 +79,10 @@ public final class ApplicationOperator extends Operator<Application, Status> {
             throw new InvalidReleaseException("Its ID must be NAME or NAME/ENVIRONMENT.");
         }
         if (!environment
-                && (request.expire().isPresent() || request.volumesFrom().isPresent())) {
-            throw new InvalidReleaseException("Only an environment can expire or copy volumes. Pass --env.");
+                && (request.expire().isPresent()
+                        || request.volumesFrom().isPresent()
+                        || request.host().isPresent())) {
+            throw new InvalidReleaseException("Only an environment can expire, copy volumes or set 'host'. Pass --env.");
         }
         if (environment && !request.adopt().isEmpty()) {
             throw new InvalidReleaseException("An environment cannot adopt workloads. Remove 'adopt'.");
@@ -89,7 +99,7 @@ public final class ApplicationOperator extends Operator<Application, Status> {
         var removed = response.putArray("removed");
         if (request.archive().isPresent()) {
             ArchiveReading.check(request);
-            context.verdict(true, response);
+            context.verdict(request.key().isEmpty(), response);
             return;
         }
         var proposal = new Proposal(request, request.parts(), status, context);

@@ -4,7 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Environment;
 import io.moorage.workload.route.PublicAddresses;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Moves a part into an environment. Its role then separates its volumes, secrets, names and network. */
@@ -16,12 +22,21 @@ final class EnvironmentCopy {
      *
      * @param template the part before its variables were filled in
      * @param role that of the environment's application
+     * @param hosts the new host names, if the request chooses them
      */
-    static Part of(Part part, JsonNode template, Environment environment, Role role) {
+    static Part of(
+            Part part, JsonNode template, Environment environment, Role role, Optional<UnaryOperator<String>> hosts) {
         var written = template.toString().toLowerCase(Locale.ROOT);
         requireOwnData(part, written, environment);
         var definition = PublicAddresses.relocated(
-                part.definition(), host -> isOwn(host, written, environment) ? host : prefixed(host, environment));
+                part.definition(),
+                hosts.orElse(host -> isOwn(host, written, environment) ? host : prefixed(host, environment)));
+        if (hosts.isPresent()) {
+            // Such a certificate is for the names in the files.
+            definition.findValues("proxy").stream()
+                    .filter(ObjectNode.class::isInstance)
+                    .forEach(proxy -> ((ObjectNode) proxy).remove("certificate"));
+        }
         var named = definition.path("role");
         try {
             definition.put("role", (named.isTextual() ? environment.role(new Role(named.asText())) : role).value());
@@ -30,6 +45,20 @@ final class EnvironmentCopy {
         }
         return part.withDefinition(
                 definition.put("id", environment.copyId(definition.path("id").asText())));
+    }
+
+    /** Maps the parts' shortest host name to the given one, and the others to names in the same domain, which one wildcard covers. */
+    static UnaryOperator<String> hostsBeside(String main, List<Part> parts) {
+        var all = new TreeSet<>(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()));
+        parts.forEach(part -> all.addAll(PublicAddresses.hosts(part.definition())));
+        return host -> {
+            if (host.equals(main) || (!all.contains(main) && host.equals(all.first()))) {
+                return main;
+            }
+            var label = host.split("\\.", 2)[0];
+            boolean unique = all.stream().filter(other -> (other + ".").startsWith(label + ".")).count() == 1;
+            return (unique ? label : host.replace('.', '-')) + "-" + main;
+        };
     }
 
     private static String prefixed(String host, Environment environment) {

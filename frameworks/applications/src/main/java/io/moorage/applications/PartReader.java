@@ -39,17 +39,18 @@ final class PartReader {
     }
 
     /** Throws {@link InvalidReleaseException} if the definitions contradict each other. Their kinds validate the fields later. */
-    static List<Part> read(List<JsonNode> definitions, Map<String, String> variables, String id, Role role) {
+    static List<Part> read(List<JsonNode> definitions, Application request, String id, Role role) {
         if (definitions.size() > PARTS_MAX) {
             throw new InvalidReleaseException("It has %d parts (limit %d). Split it into several applications."
                     .formatted(definitions.size(), PARTS_MAX));
         }
         var reader = new PartReader(Environment.ofId(id));
-        definitions.forEach(definition -> reader.add(definition, variables));
+        definitions.forEach(definition -> reader.add(definition, request.variables()));
         var linked = reader.all.stream().map(reader::link).toList();
+        var hosts = request.host().map(host -> EnvironmentCopy.hostsBeside(host, linked));
         var parts = reader.environment
                 .map(own -> linked.stream()
-                        .map(part -> EnvironmentCopy.of(part, definitions.get(part.index()), own, role))
+                        .map(part -> EnvironmentCopy.of(part, definitions.get(part.index()), own, role, hosts))
                         .toList())
                 .orElse(linked);
         requireDistinctAddresses(parts);

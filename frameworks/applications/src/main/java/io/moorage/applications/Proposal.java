@@ -29,7 +29,7 @@ final class Proposal {
         this.request = request;
         this.status = status;
         this.context = context;
-        read = PartReader.read(definitions, request.variables(), context.id(), context.role());
+        read = PartReader.read(definitions, request, context.id(), context.role());
         parts = toSubmit(request, pinned(read, status.pins(), context));
         holders = status.releases().isEmpty() ? adopted(request) : Changes.running(context);
         var handOvers = new HandOvers(parts, holders);

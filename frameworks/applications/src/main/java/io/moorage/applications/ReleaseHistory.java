@@ -200,6 +200,7 @@ final class ReleaseHistory implements OperatorHooks.OwnVersions {
                         "notify",
                         "shared",
                         "expire",
+                        "host",
                         "origin",
                         "formerSource",
                         "variables")

@@ -50,6 +50,10 @@ public record Status(
         return new Status(submission, number, expiresAt, origin, releases, pins);
     }
 
+    Status expiringAt(Instant at) {
+        return new Status(submission, current, Optional.of(at), origin, releases, pins);
+    }
+
     Status withPins(Map<String, String> changed) {
         return new Status(submission, current, expiresAt, origin, releases, changed);
     }

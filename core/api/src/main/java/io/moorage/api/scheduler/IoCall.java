@@ -311,8 +311,11 @@ public sealed interface IoCall {
             List<String> command,
             Duration timeout)
             implements IoCall {
-        /** The size limit of the command. Of its output and its error output, this much is kept. */
+        /** The size limit of the command. Of its error output, this much is kept. */
         public static final int TEXT_BYTES_MAX = 64 * 1024;
+
+        /** Of its standard output, this much is kept. */
+        public static final int OUTPUT_BYTES_MAX = 512 * 1024;
 
         public RunInChild {
             Objects.requireNonNull(id);

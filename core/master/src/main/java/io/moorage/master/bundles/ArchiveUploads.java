@@ -7,12 +7,15 @@ import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.SharedSlots;
 import io.moorage.master.stores.StoreThreads;
 import io.moorage.master.transfers.RequestBytes;
+import io.moorage.master.stores.Grant;
+import io.vertx.core.Future;
+import java.io.InputStream;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Stores the tar archives in requests as bundles. */
+/** Stores the tar archives of requests and tasks as bundles. */
 public final class ArchiveUploads {
     /** Each holds a thread, a part and an index of its entries, which is up to 35 MB. */
     private static final int UPLOADS_MAX = 20;
@@ -27,13 +30,8 @@ public final class ArchiveUploads {
     /** Passes the bundle's ID on, on the request's event loop, or responds with the failure. */
     public void store(RoutingContext context, Role role, Consumer<String> next) {
         var grant = bundles.authorizeUpload(Caller.of(context), Optional.of(role));
-        var account = new BundleCatalog.Account(role, grant::sharesQuotaWith);
         var body = RequestBytes.ofAnyLength(context.request());
-        long bytesMax = bundles.config().bundleBytesMax();
-        uploads.run(
-                        SharedLimit.team(role),
-                        () -> bundles.submit(
-                                catalog -> new TarImport(new BundleWriter(catalog, account), bytesMax).read(body)))
+        unpack(grant, body)
                 .onComplete(result -> {
                     if (body.isBroken()) {
                         body.close();
@@ -47,5 +45,15 @@ public final class ArchiveUploads {
                         next.accept(result.result());
                     }
                 });
+    }
+
+    /** Returns the ID of the bundle with an archive's content. */
+    Future<String> unpack(Grant grant, InputStream archive) {
+        var account = new BundleCatalog.Account(grant.role(), grant::sharesQuotaWith);
+        long bytesMax = bundles.config().bundleBytesMax();
+        return uploads.run(
+                SharedLimit.team(grant.role()),
+                () -> bundles.submit(
+                        catalog -> new TarImport(new BundleWriter(catalog, account), bytesMax).read(archive)));
     }
 }

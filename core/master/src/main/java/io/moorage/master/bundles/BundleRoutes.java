@@ -11,6 +11,7 @@ import io.moorage.api.bundle.StoredImage;
 import io.moorage.endpoints.BoundedBody;
 import io.moorage.master.files.FileRoutes;
 import io.moorage.master.files.TaskFileSource;
+import io.moorage.master.files.TaskFileStream;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
@@ -48,8 +49,10 @@ public final class BundleRoutes implements Feature {
     private final Bundles bundles;
     private final StoreGate gate;
     private final TaskFileSource files;
+    private final ArchiveUploads archives;
 
     public BundleRoutes(MasterContext master, Bundles bundles, StoreGate gate, TaskFileSource files) {
+        archives = new ArchiveUploads(bundles);
         this.files = files;
         this.gate = gate;
         this.master = master;
@@ -138,18 +141,28 @@ public final class BundleRoutes implements Feature {
         var task = new TaskKey(new FrameworkId(file.frameworkId()), new TaskId(file.taskId()));
         AuditLog.asked(call.context(), JsonObject.of("role", grant.role().value(), "task", file.taskId()));
         count(call.context());
-        files.readFinished(call.caller(), task, file.agentId().map(AgentId::new), file.path(), TASK_FILE_BYTES_MAX)
+        files.openFinished(call.caller(), task, file.agentId().map(AgentId::new), file.path())
                 .onFailure(error -> FileRoutes.refuse(call.context(), error))
-                .onSuccess(content -> respond(call.context(), catalog -> storeFile(catalog, grant, name, content)));
+                .onSuccess(content -> (file.unpack().orElse(false)
+                                ? archives.unpack(grant, content)
+                                : bundles.submit(catalog -> storeFile(catalog, grant, name, content)))
+                        .map(id -> new BundleApi.BundleUpload(id, grant.role().value(), List.of()))
+                        .onSuccess(body -> Answers.json(call.context(), 200, body))
+                        .onFailure(error -> StoreThreads.fail(call.context(), error)));
     }
 
-    private static BundleApi.BundleUpload storeFile(BundleCatalog catalog, Grant grant, String name, byte[] content)
+    private static String storeFile(BundleCatalog catalog, Grant grant, String name, TaskFileStream file)
             throws IOException {
+        if (file.size() > TASK_FILE_BYTES_MAX) {
+            throw new HttpException(
+                    413, "'%s' has %d bytes (limit %d).".formatted(name, file.size(), TASK_FILE_BYTES_MAX));
+        }
+        var content = file.readAllBytes();
         var writer = new BundleWriter(catalog, new BundleCatalog.Account(grant.role(), grant::sharesQuotaWith));
         try {
             writer.begin(new BundleEntry(BundleEntry.Type.FILE, name, content.length));
             writer.write(content);
-            return new BundleApi.BundleUpload(writer.finish(), grant.role().value(), List.of());
+            return writer.finish();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

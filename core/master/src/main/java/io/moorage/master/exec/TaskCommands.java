@@ -117,8 +117,10 @@ public final class TaskCommands {
                 case STARTED -> send.accept(ExecFrame.Type.STDIN);
                 case HEARTBEAT -> send.accept(ExecFrame.Type.HEARTBEAT);
                 case STDOUT, STDERR -> {
-                    var kept = frame.type() == ExecFrame.Type.STDOUT ? output : error;
-                    int room = IoCall.RunInChild.TEXT_BYTES_MAX - kept.size();
+                    boolean standard = frame.type() == ExecFrame.Type.STDOUT;
+                    var kept = standard ? output : error;
+                    int room = (standard ? IoCall.RunInChild.OUTPUT_BYTES_MAX : IoCall.RunInChild.TEXT_BYTES_MAX)
+                            - kept.size();
                     kept.write(
                             frame.payload().toBytes(),
                             0,

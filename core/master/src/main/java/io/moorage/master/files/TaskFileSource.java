@@ -15,7 +15,6 @@ import io.moorage.master.taskhistory.TaskHistory;
 import io.moorage.master.transfers.FileRange;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
 import io.vertx.core.Future;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -100,9 +99,8 @@ public final class TaskFileSource {
                 files.read(place.agentId(), task.frameworkId(), task.taskId(), place.path(), offset, length));
     }
 
-    /** Reads a whole file of a terminated task for the caller. {@link FileRoutes#refuse} responds to a failure. */
-    public Future<byte[]> readFinished(
-            Caller caller, TaskKey task, Optional<AgentId> agentId, String path, int bytesMax) {
+    /** Opens a file of a terminated task for the caller. {@link FileRoutes#refuse} responds to a failure. */
+    public Future<TaskFileStream> openFinished(Caller caller, TaskKey task, Optional<AgentId> agentId, String path) {
         return locate(caller, task, agentId, path).compose(place -> {
             if (alive(place)) {
                 throw new HttpException(
@@ -110,26 +108,7 @@ public final class TaskFileSource {
                         "Task '%s' is still running. Retry when it has finished."
                                 .formatted(task.taskId().value()));
             }
-            return readRest(place, new ByteArrayOutputStream(), bytesMax);
-        });
-    }
-
-    private Future<byte[]> readRest(Place place, ByteArrayOutputStream done, int bytesMax) {
-        return read(place, done.size(), LinkProtocol.FILE_CHUNK_BYTES_MAX).compose(content -> {
-            if (!content.error().isEmpty()) {
-                throw new HttpException(404, content.error());
-            }
-            if (content.size() > bytesMax) {
-                throw new HttpException(
-                        413, "'%s' has %d bytes (limit %d).".formatted(place.path(), content.size(), bytesMax));
-            }
-            if (content.offset() != done.size() || (content.data().length() == 0 && done.size() < content.size())) {
-                throw new HttpException(404, "A part of '%s' has been deleted.".formatted(place.path()));
-            }
-            done.writeBytes(content.data().toBytes());
-            return done.size() < content.size()
-                    ? readRest(place, done, bytesMax)
-                    : Future.succeededFuture(done.toByteArray());
+            return TaskFileStream.open(path, offset -> read(place, offset, LinkProtocol.FILE_CHUNK_BYTES_MAX));
         });
     }
 

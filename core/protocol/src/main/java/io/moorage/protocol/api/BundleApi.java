@@ -57,7 +57,7 @@ public final class BundleApi {
             .accepts(TaskFile.class)
             .or(404, "The task or the file does not exist.")
             .or(409, "The task is still running.")
-            .or(413, "The file exceeds 16 MiB or the quota.")
+            .or(413, "The file exceeds 16 MiB, an archive's content the limit of bundles, or either the quota.")
             .returns(200, "The bundle, which has the file without its directories.", BundleUpload.class);
 
     public static final Operation<Void, Empty> PUT_BUNDLE_PART = Operation.put(
@@ -100,7 +100,10 @@ public final class BundleApi {
             @Field("Required if the task is not in the history.")
             Optional<String> agentId,
 
-            @Field("Relative to the sandbox.") String path) {}
+            @Field("Relative to the sandbox.") String path,
+
+            @Field("Whether the file is a tar archive whose content becomes the bundle.")
+            Optional<Boolean> unpack) {}
 
     public record BundleList(List<Bundle> bundles, List<BundleRole> roles, long quotaBytes) {}
 

@@ -140,7 +140,12 @@ final class ChildCalls {
         if (child.takeOver()) {
             parameters.put("takeOver", List.of("true"));
         }
-        send(child, record.submitter().toRequester(), ChildMessage.Type.SUBMIT, parameters, definition, callback);
+        var submitter = parameters.remove(Context.CONFINE) == null
+                ? record.submitter()
+                : record.submitter()
+                        .confinedTo(new Role(
+                                definition.path("role").asText(record.role().value())));
+        send(child, submitter.toRequester(), ChildMessage.Type.SUBMIT, parameters, definition, callback);
     }
 
     /** Returns the names of a workload's owners, followed by its own. */

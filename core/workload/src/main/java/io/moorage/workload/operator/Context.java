@@ -29,6 +29,10 @@ import java.util.TreeMap;
  */
 @Stable(since = "0.6")
 public final class Context {
+    /** The parameter of {@link #apply} that limits the submitter's rights to the child's role, for definitions that others have written. */
+    @Experimental(since = "0.6")
+    public static final String CONFINE = "confine";
+
     private final OperatorInput input;
     private final RecordMapper mapper;
     private final Map<String, Child> known = new HashMap<>();

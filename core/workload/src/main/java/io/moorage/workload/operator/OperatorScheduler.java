@@ -102,12 +102,12 @@ final class OperatorScheduler extends KindScheduler {
     }
 
     private void advance(Turn turn, String id) {
-        var before = resultToNotify(turn, id);
+        var before = resultsToNotify(turn, id).stream().map(OperatorHooks.Result::at).toList();
         var at = state.reconciler(id).advance(turn.now(), (action, result) -> reportAction(turn, id, action, result));
         alarms.set(id, Optional.of(at).filter(time -> time.isAfter(turn.now()) && time.isBefore(Instant.MAX)));
-        resultToNotify(turn, id)
-                .filter(result -> !before.map(OperatorHooks.Result::at).equals(Optional.of(result.at())))
-                .ifPresent(result -> workloadNotifier()
+        resultsToNotify(turn, id).reversed().stream()
+                .filter(result -> !before.contains(result.at()))
+                .forEach(result -> workloadNotifier()
                         .orElseThrow()
                         .finished(
                                 turn,
@@ -121,10 +121,11 @@ final class OperatorScheduler extends KindScheduler {
         }
     }
 
-    private Optional<OperatorHooks.Result> resultToNotify(Turn turn, String id) {
+    private List<OperatorHooks.Result> resultsToNotify(Turn turn, String id) {
         return workloadNotifier()
                 .flatMap(notifier -> notifier.spec(id))
-                .flatMap(any -> results(turn, id).stream().findFirst());
+                .map(any -> results(turn, id))
+                .orElse(List.of());
     }
 
     private List<OperatorHooks.Result> results(Turn turn, String id) {

@@ -44,6 +44,19 @@ record OwnerRecord(
             return new Submitter(caller.principal(), caller.roles(), caller.users());
         }
 
+        /**
+         * Returns the user with the rights of a team in one role. Without TLS, an administrator stays one: all tasks may then run as the
+         * agents' own user, and a team's could not start.
+         */
+        Submitter confinedTo(Role role) {
+            if (!toRequester().owns(role) || (roles.isEmpty() && !users.confinesDefaultRole())) {
+                return this;
+            }
+            var stateful = new Role("stateful");
+            boolean withVolumes = role.equals(Role.DEFAULT) && toRequester().owns(stateful);
+            return new Submitter(principal, withVolumes ? List.of(role, stateful) : List.of(role), users);
+        }
+
         Requester toRequester() {
             return new Requester(principal, roles, LaunchPolicy.NONE, users);
         }

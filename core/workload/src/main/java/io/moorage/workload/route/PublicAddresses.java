@@ -45,6 +45,15 @@ public final class PublicAddresses {
         return claims;
     }
 
+    /** Returns the host names of the routes, in lower case. */
+    public static List<String> hosts(JsonNode definition) {
+        return ports(definition).stream()
+                .flatMap(PublicAddresses::routes)
+                .map(claim -> claim.substring("route ".length()).split("/", 2)[0])
+                .distinct()
+                .toList();
+    }
+
     /** Returns a copy that publishes no port, and whose routes have other host names. The function gets each name in lower case. */
     public static ObjectNode relocated(ObjectNode definition, UnaryOperator<String> hosts) {
         var copy = definition.deepCopy();
