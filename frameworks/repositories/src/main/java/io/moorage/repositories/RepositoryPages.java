@@ -76,7 +76,7 @@ final class RepositoryPages {
     }
 
     private static Content buttons(Target target) {
-        var pull = Integer.toString(target.source().pull());
+        int pull = target.source().pull();
         boolean expired = target.phase() == Target.Phase.EXPIRED;
         if (target.phase() == Target.Phase.APPROVAL || (expired && target.source().fork())) {
             return new Content()
@@ -88,10 +88,10 @@ final class RepositoryPages {
                                             .formatted(target.commit()),
                                     "Approve commit"));
         }
+        var retry = new Button("Retry", RepositoryActions.RETRY);
         return target.phase() == Target.Phase.FAILED || expired
                 ? new Content()
-                        .button(new Button("Retry", RepositoryActions.RETRY)
-                                .argument(target.isPreview() ? "pull" : "branch", target.isPreview() ? pull : target.name()))
+                        .button(target.isPreview() ? retry.argument("pull", pull) : retry.argument("branch", target.name()))
                 : new Content();
     }
 

@@ -49,6 +49,11 @@ public final class Button {
         return this;
     }
 
+    public Button argument(String name, int value) {
+        json.withObjectProperty("arguments").put(name, value);
+        return this;
+    }
+
     /** Opens a dialog first, with an explanation and the text of the button that confirms. */
     public Button asking(String explanation, String submit) {
         json.put("explanation", explanation).put("submit", submit);
