@@ -24,6 +24,7 @@ import { RemovalButtons } from './removal';
 import { SectionBody } from './section';
 import { Reasons, useCauses, useRow } from './status';
 import { WorkloadLogs, WorkloadTasks } from './tasks';
+import { useTrafficTabs } from './traffic';
 import { UploadButton } from './upload';
 import { RollbackButton, VersionTable } from './versions';
 
@@ -78,6 +79,7 @@ function useCommonTabs({ workload, kind: { kind, plugin, formats, noun, purpose 
   const { id, definition, page } = workload;
   const scope = selecting(workload, plugin);
   const { versions, runs = [] } = useActions(path).data ?? {};
+  const traffic = useTrafficTabs(workload);
   const events = () => (
     <>
       {page && runs.length > 0 && <ActionRuns runs={runs} />}
@@ -86,6 +88,7 @@ function useCommonTabs({ workload, kind: { kind, plugin, formats, noun, purpose 
   );
   const usage = page ? [{ id: 'usage', title: 'Usage', render: () => <UsagePlots {...scope} /> }] : [];
   const tabs: Tab[] = purpose === 'INFRASTRUCTURE' || page?.listed === false ? [] : [pastTasksTab(scope), logSearchTab(scope), ...usage];
+  tabs.unshift(...traffic);
   tabs.push({ id: 'events', title: 'Events', render: events });
   if (versions && !page?.parent && !page?.tabs.some((tab) => tab.id === 'history')) tabs.push({ id: 'history', title: 'History', render: () => <VersionTable kind={kind} noun={noun} path={path} /> });
   if (workload.generatedDefinition) return tabs;

@@ -8,6 +8,7 @@ import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.Metric;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -35,6 +36,7 @@ import io.moorage.service.http.RebalanceRoutes;
 import io.moorage.service.http.ReducingRequests;
 import io.moorage.service.http.ServiceKind;
 import io.moorage.service.model.AppId;
+import io.moorage.service.traffic.TrafficMetrics;
 import io.moorage.workload.OwnerAware;
 import io.moorage.workload.Turn;
 import io.moorage.workload.child.ChildInstance;
@@ -109,7 +111,7 @@ final class ServiceScheduler extends BundledScheduler implements OwnerAware {
         addParticipant(engine.state()
                 .notifier()
                 .start(start, (turn, id) -> new AppObservation(engine, turn.now()).of(id)));
-        events = new EventBus(engine, start, requestScaler::metrics);
+        events = new EventBus(engine, start, this::requestMetrics);
         logUnreadable(
                 engine.state().quarantine(),
                 "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its app.");
@@ -256,7 +258,17 @@ final class ServiceScheduler extends BundledScheduler implements OwnerAware {
         engine.settle(turn);
         addresses.settle(turn);
         discovery.flush(turn);
+        if (engine.state().traffic().takeChanged(turn.now())) {
+            events.metricsChanged();
+        }
         events.flush(turn);
+    }
+
+    private List<Metric> requestMetrics(Instant now) {
+        return Stream.concat(
+                        requestScaler.metrics(now).stream(),
+                        new TrafficMetrics(engine.state().traffic()).collect().stream())
+                .toList();
     }
 
     /** Removes and returns the records whose keys have a prefix. */

@@ -18,7 +18,7 @@ abstract class RequestScenario extends FormatScenario {
 
     @BeforeEach
     void register() {
-        send("PUT", PROXY, "{'httpPort':80,'reportsLoad':true}", 204);
+        send("PUT", PROXY, "{'httpPort':80,'reportsLoad':true,'reportsTraffic':true}", 204);
     }
 
     static String model(String image, String fields) {

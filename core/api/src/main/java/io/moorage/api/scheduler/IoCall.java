@@ -353,7 +353,7 @@ public sealed interface IoCall {
     /** Replaces all of this plugin's metrics at the master's {@code /metrics}. */
     @TypeName("PublishMetrics")
     record PublishMetrics(List<Metric> metrics) implements IoCall {
-        public static final int SERIES_MAX = 5_000;
+        public static final int SERIES_MAX = 20_000;
 
         public PublishMetrics {
             metrics = List.copyOf(metrics);

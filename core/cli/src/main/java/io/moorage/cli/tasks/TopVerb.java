@@ -1,11 +1,13 @@
 package io.moorage.cli.tasks;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.traffic.RequestFigures;
 import io.moorage.cli.usage.UsageQueryVerb;
 import io.moorage.cli.usage.UsageTables;
 import java.util.Map;
@@ -14,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "top", description = "Show the CPU and memory that tasks use now, and recent evictions.")
+@Command(name = "top", description = "Show the CPU and memory that tasks use now, their requests, and recent evictions.")
 public final class TopVerb extends UsageQueryVerb {
     enum View {
         tasks,
@@ -57,13 +59,21 @@ public final class TopVerb extends UsageQueryVerb {
                         "top",
                         Map.of("by", by, "sort", sort == Sort.cpu ? "-usedCpus" : "-usedMem", "agent", agentId))
                 .json();
+        var rows = Json.elements(page.path("items"));
+        if (!rows.isEmpty() && (view == View.tasks || view == View.workloads)) {
+            RequestFigures.current(master)
+                    .ifPresent(figures -> rows.forEach(
+                            row -> figures.ofRow(row).ifPresent(own -> ((ObjectNode) row).set("traffic", own))));
+        }
         answer(page);
         if (page.path("total").asInt() == 0) {
             say(view == View.agents ? "No agents are registered." : "No running tasks found.");
             return ExitCode.OK;
         }
-        var rows = Json.elements(page.path("items"));
         say(UsageTables.current(by, rows));
+        if (view == View.tasks && rows.stream().anyMatch(row -> row.has("traffic"))) {
+            say((Object) ("\n" + UsageTables.requests(rows)));
+        }
         sayIfTruncated(page);
         printReclaim(page.path("totals"));
         int unmeasured = rows.stream()

@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.traffic.RequestFigures;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 
@@ -51,7 +53,20 @@ public final class UsageTables {
         } else if (rows.stream().anyMatch(row -> row.path("revocableTasks").asInt() > 0)) {
             table.column("REVOCABLE", row -> row.path("revocableTasks").asInt() > 0 ? "yes" : "no");
         }
-        return table.fill(rows);
+        return (rows.stream().anyMatch(row -> row.has("traffic")) && sums ? table.traffic() : table).fill(rows);
+    }
+
+    /** Returns the requests of the workloads in the rows of {@code /usage/top}. */
+    public static Table requests(List<JsonNode> rows) {
+        var workloads = new LinkedHashMap<JsonNode, JsonNode>();
+        rows.stream().filter(row -> row.has("traffic")).forEach(row -> workloads.put(row.path("workload"), row));
+        return new UsageTables().names(false).traffic().fill(List.copyOf(workloads.values()));
+    }
+
+    private UsageTables traffic() {
+        return number("REQ/S", "/traffic/perSecond", 2)
+                .number("ERROR %", "/traffic/errorPercent", 1)
+                .column("P95 MS", row -> RequestFigures.millis(row.at("/traffic/latencyMillis/p95")));
     }
 
     private UsageTables resource(List<JsonNode> rows, boolean sums, String title, String name, int decimals) {

@@ -1,11 +1,15 @@
 package io.moorage.endpoints.metrics;
 
 import io.moorage.api.Resources;
+import io.moorage.api.scheduler.Metric;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
@@ -36,6 +40,7 @@ public final class Scrape {
     public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
 
     private final Map<String, Family> families = new HashMap<>();
+    private final Map<String, HistogramSnapshot.Builder> histograms = new HashMap<>();
     private final List<MetricSnapshot> snapshots = new ArrayList<>();
 
     private record Family(MetricMetadata metadata, boolean counter, Map<Labels, Double> values) {
@@ -98,6 +103,25 @@ public final class Scrape {
         snapshots.add(new SummarySnapshot(new MetricMetadata(name, help), List.of(point)));
     }
 
+    /** Adds one series of a histogram. Its labels must differ from those of the others. */
+    public void histogram(String name, String help, double sum, Metric.Histogram histogram, String... labels) {
+        var buckets = ClassicHistogramBuckets.builder();
+        long below = 0;
+        for (var bucket : histogram.buckets()) {
+            buckets.bucket(bucket.bound(), bucket.count() - below);
+            below = bucket.count();
+        }
+        buckets.bucket(Double.POSITIVE_INFINITY, histogram.count() - below);
+        histograms
+                .computeIfAbsent(
+                        name, absent -> HistogramSnapshot.builder().name(name).help(help))
+                .dataPoint(HistogramDataPointSnapshot.builder()
+                        .classicHistogramBuckets(buckets.build())
+                        .sum(sum)
+                        .labels(Labels.of(labels))
+                        .build());
+    }
+
     void include(MetricSnapshots others) {
         others.forEach(snapshots::add);
     }
@@ -106,6 +130,7 @@ public final class Scrape {
     public byte[] encode(boolean gzip) {
         var all = new ArrayList<>(snapshots);
         families.values().forEach(family -> all.add(family.snapshot()));
+        histograms.values().forEach(histogram -> all.add(histogram.build()));
         var bytes = new ByteArrayOutputStream();
         try (OutputStream out = gzip ? new GZIPOutputStream(bytes) : bytes) {
             PrometheusTextFormatWriter.create().write(out, new MetricSnapshots(all));

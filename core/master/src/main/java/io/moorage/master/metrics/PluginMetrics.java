@@ -61,6 +61,9 @@ public final class PluginMetrics {
         switch (metric.type()) {
             case COUNTER -> scrape.counter(name, metric.help(), metric.value(), labels);
             case GAUGE -> scrape.gauge(name, metric.help(), metric.value(), labels);
+            case HISTOGRAM ->
+                scrape.histogram(
+                        name, metric.help(), metric.value(), metric.histogram().orElseThrow(), labels);
         }
     }
 

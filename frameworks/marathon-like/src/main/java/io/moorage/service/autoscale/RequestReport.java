@@ -97,8 +97,6 @@ record RequestReport(ScaledService service, Instant now) {
                 .withLabel("role", service.role().value()));
         var stats = service.stats;
         var load = service.demand.load(now);
-        add.accept(counter("requests_total", "Requests and connections at the proxies.", "requests"));
-        add.accept(counter("request_errors_total", "Those that failed or got a status from 500.", "errors"));
         add.accept(counter("requests_rejected_total", "Errors for lack of an instance.", "rejected"));
         add.accept(counter("cold_starts_total", "Wakes that started an instance.", "coldStarts"));
         add.accept(Metric.gauge("requests_running", "Requests and connections in progress.", load.running()));

@@ -44,7 +44,7 @@ public final class RequestScaler implements EngineListener {
     private static final Duration TICK_WHILE_WAITING = Duration.ofMillis(100);
     /** A change may store a definition twice, and the master limits the size of a batch. */
     private static final int CHANGES_PER_TURN_MAX = 2;
-    /** The master takes 5,000 series of a plugin. */
+    /** The master takes 20,000 series of a plugin, and the figures of releases need 15,000. */
     private static final int SERIES_MAX = 4_900;
 
     private final ServiceEngine engine;

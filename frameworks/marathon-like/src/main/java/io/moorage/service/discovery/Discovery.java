@@ -95,6 +95,9 @@ public final class Discovery {
         if (call.segments().isEmpty()) {
             return poll(turn, call);
         }
+        if (call.segments().equals(List.of("traffic"))) {
+            return new TrafficQuery(engine, published, proxies).answer(turn, call);
+        }
         if (call.segments().equals(List.of("prometheus"))) {
             return Answer.json(
                     200,

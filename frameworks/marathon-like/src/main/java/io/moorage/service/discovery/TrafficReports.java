@@ -8,6 +8,7 @@ import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppId;
 import io.moorage.service.traffic.Sample;
+import io.moorage.service.traffic.Traffic;
 import io.moorage.workload.Turn;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,12 +32,14 @@ record TrafficReports(ServiceEngine engine, RequestScaler scaler, PublishedWorkl
                     .filter(id -> id.value().equals(sample.id()))
                     .flatMap(view::app);
             app.ifPresent(known -> scaler.count(turn, known.id(), sample));
-            app.map(TrafficReports::role)
+            app.map(known -> new Traffic.Name(known.definition().isPod() ? "pod" : "service", sample.id(), role(known)))
                     .or(() -> published
                             .find(sample.id(), turn.caller())
                             .filter(held -> sample.id().startsWith("/"))
-                            .map(held -> held.workload().role()))
-                    .ifPresent(role -> traffic.add(sample, role, at, turn.now()));
+                            .map(PublishedWorkload::workload)
+                            .map(other -> new Traffic.Name(other.kind(), other.id(), other.role())))
+                    .filter(name -> sample.counts().requests() > 0)
+                    .ifPresent(name -> traffic.add(sample, name, at, turn.now()));
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param id the workload's ID in the catalog
  * @param release empty if no instance was chosen, and for other kinds than services
- * @param rejected the errors of requests for which a queue had no instance
+ * @param rejected the requests for which a queue had no instance
  * @param rejectedFor the limit that the last of them reached
  */
 public record Sample(
@@ -37,7 +37,7 @@ public record Sample(
                 json.path("id").asText(),
                 Timestamps.parse(json.path("release").asText()),
                 new Counts(requests, errors),
-                count(json.path("rejected"), errors),
+                count(json.path("rejected"), Integer.MAX_VALUE),
                 json.path("rejectedFor").asText(),
                 latency);
     }

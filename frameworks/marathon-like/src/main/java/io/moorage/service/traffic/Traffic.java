@@ -5,6 +5,7 @@ import io.moorage.service.model.AppId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,20 +30,28 @@ public final class Traffic {
     static final int PROXIES_MAX = 10_000;
 
     private static final Duration EXPIRY_PAUSE = Duration.ofMinutes(1);
+    private static final Duration METRICS_PAUSE = Duration.ofSeconds(2);
 
     private final Map<String, Workload> byId = new TreeMap<>();
     private final Map<String, Integer> releasesByTeam = new HashMap<>();
     /** The number of each proxy's last report, oldest first. It outlasts the registration, which an outage may end. */
     private final LinkedHashMap<String, Long> sequences = new LinkedHashMap<>();
 
+    /** When a limit last kept a sample of a workload out. */
+    private final Map<String, Instant> refusedAt = new HashMap<>();
+
     private int releases;
+    private Instant since = Instant.MAX;
+    private Instant publishedAt = Instant.EPOCH;
     private Instant expiredAt = Instant.EPOCH;
     private boolean changed;
 
-    /** @param releases empty if a limit left no room for them */
-    record Workload(Role role, List<ReleaseTraffic> releases) {
+    /** How a workload appears in metrics. */
+    public record Name(String kind, String id, Role role) {}
+
+    record Workload(Name name, List<ReleaseTraffic> releases) {
         String team() {
-            return role.value().split("/", 2)[0];
+            return name.role().value().split("/", 2)[0];
         }
     }
 
@@ -80,23 +89,24 @@ public final class Traffic {
         return true;
     }
 
-    /** Adds a sample of a workload in a role, which was taken at a time that is not after {@code now}. */
-    public void add(Sample sample, Role role, Instant at, Instant now) {
-        var workload = byId.computeIfAbsent(sample.id(), id -> new Workload(role, new ArrayList<>()));
-        workload.releases().stream()
+    /** Adds a sample of a workload, which was taken at a time that is not after {@code now}. */
+    public void add(Sample sample, Name name, Instant at, Instant now) {
+        var workload = byId.computeIfAbsent(sample.id(), id -> new Workload(name, new ArrayList<>()));
+        var release = workload.releases().stream()
                 .filter(one -> one.release.equals(sample.release()))
                 .findFirst()
-                .or(() -> open(workload, sample.release(), now))
-                .ifPresent(release -> release.add(sample, at, now));
-        changed = true;
+                .or(() -> open(workload, sample.release(), now));
+        if (release.isPresent()) {
+            release.get().add(sample, at, now);
+            changed = true;
+        } else {
+            refusedAt.put(sample.id(), now);
+        }
     }
 
     private Optional<ReleaseTraffic> open(Workload workload, Optional<Instant> release, Instant now) {
-        if (workload.releases().size() == RELEASES_PER_WORKLOAD_MAX || !hasRoom(workload)) {
-            workload.releases().stream()
-                    .min(Comparator.comparing(one -> one.reportedAt))
-                    .filter(oldest -> workload.releases().size() == RELEASES_PER_WORKLOAD_MAX || oldest.expire(now))
-                    .ifPresent(oldest -> close(workload, oldest));
+        if (workload.releases().size() == RELEASES_PER_WORKLOAD_MAX) {
+            close(workload, Collections.min(workload.releases(), Comparator.comparing(one -> one.reportedAt)));
         }
         if (!hasRoom(workload)) {
             return Optional.empty();
@@ -121,39 +131,55 @@ public final class Traffic {
 
     /** Deletes the figures of a workload that was removed, or that moved to another role. */
     public void remove(String id) {
+        refusedAt.remove(id);
         Optional.ofNullable(byId.remove(id))
                 .ifPresent(workload -> List.copyOf(workload.releases()).forEach(one -> close(workload, one)));
     }
 
     /** Deletes idle releases that a later one has replaced, and all idle ones at a limit. Call it in each turn. */
     public void expire(Instant now) {
+        since = since(now);
         if (Duration.between(expiredAt, now).abs().compareTo(EXPIRY_PAUSE) < 0) {
             return;
         }
         expiredAt = now;
+        refusedAt.values().removeIf(at -> Duration.between(at, now).abs().compareTo(PERIOD) > 0);
+        boolean crowded = releases >= RELEASES_MAX;
+        var fullTeams = releasesByTeam.entrySet().stream()
+                .filter(team -> team.getValue() >= RELEASES_PER_TEAM_MAX)
+                .map(Map.Entry::getKey)
+                .toList();
         for (var workload : byId.values()) {
             var latest = workload.releases().stream()
                     .flatMap(one -> one.release.stream())
                     .max(Comparator.naturalOrder());
             for (var one : List.copyOf(workload.releases())) {
                 boolean replaced = one.release.isPresent() && !one.release.equals(latest);
-                if (one.expire(now) && (replaced || !hasRoom(workload))) {
+                if (one.expire(now) && (replaced || crowded || fullTeams.contains(workload.team()))) {
                     close(workload, one);
                 }
             }
         }
     }
 
-    /** Returns whether a total has changed since the last call. */
-    public boolean takeChanged() {
-        boolean was = changed;
+    /** Returns whether the metrics should be published again. That is expensive, so it is true at most every few seconds. */
+    public boolean takeChanged(Instant now) {
+        if (!changed || Duration.between(publishedAt, now).abs().compareTo(METRICS_PAUSE) < 0) {
+            return false;
+        }
         changed = false;
-        return was;
+        publishedAt = now;
+        return true;
     }
 
-    /** Returns whether a limit keeps a new release of a workload from being counted. */
+    /** Returns whether a limit has recently kept requests of a workload from being counted. */
     public boolean lacksRoom(String id) {
-        return byId.containsKey(id) && !hasRoom(byId.get(id));
+        return refusedAt.containsKey(id);
+    }
+
+    /** Returns when counting began. */
+    Instant since(Instant now) {
+        return since.isBefore(now) ? since : now;
     }
 
     List<ReleaseTraffic> releases(String id) {

@@ -10,6 +10,7 @@ import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.TaskResources;
+import io.moorage.cli.traffic.RequestFigures;
 import io.moorage.protocol.api.AcmeApi;
 import io.moorage.protocol.api.CertificateApi;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.regex.Pattern;
 record Description(Verb verb, WorkloadReport report) {
     private static final int EXITS_SHOWN_MAX = 5;
 
-    void print(Causes causes, List<String> stderr) {
+    void print(Causes causes, List<String> stderr, Optional<RequestFigures> traffic) {
         var json = report.json();
         var rollout = report.rollout();
         var headline = json.has("summary") ? report.headline() : report.progress(causes);
@@ -73,6 +74,10 @@ record Description(Verb verb, WorkloadReport report) {
         if (json.path("definition").findValue("image") != null && rollout.isPresent()) {
             leftData();
         }
+        traffic.ifPresent(figures -> {
+            figures.summarize(this::field);
+            print(figures.byRelease());
+        });
         tasks();
         json.path("tables").forEach(this::table);
         rollout.ifPresent(known -> exits(known.exits(), stderr));

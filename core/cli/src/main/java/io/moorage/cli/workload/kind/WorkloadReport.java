@@ -14,6 +14,7 @@ import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.traffic.RequestFigures;
 import io.moorage.cli.volumes.VolumeCommands;
 import java.time.Duration;
 import java.time.Instant;
@@ -191,6 +192,7 @@ public final class WorkloadReport implements Workload {
         var detailed = client.findWithDetails(id()).orElse(this);
         var causes = Causes.of(client.master(), kind(), id());
         var stderr = detailed.lastExit().map(Sandbox::errorLines).orElse(List.of());
+        var traffic = RequestFigures.of(client.master(), kind(), id());
         DnsNames.warningsIn(detailed.json).forEach(verb::warn);
         if (verb.json()) {
             var output = (ObjectNode) detailed.json;
@@ -199,9 +201,10 @@ public final class WorkloadReport implements Workload {
             if (replacesTasks()) {
                 stderr.forEach(output.putArray("lastErrorLines")::add);
             }
+            traffic.ifPresent(figures -> output.set("traffic", figures.json()));
             verb.answer(causes.addTo(output));
         } else {
-            new Description(verb, detailed).print(causes, stderr);
+            new Description(verb, detailed).print(causes, stderr, traffic);
         }
     }
 
