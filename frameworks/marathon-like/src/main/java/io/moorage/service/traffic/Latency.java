@@ -16,7 +16,7 @@ public final class Latency {
     private long[] counts = {};
 
     private int first;
-    private long sumMicros;
+    private double sumMicros;
 
     /** Adds responses that took at most this long. */
     void add(long boundMicros, long count) {
@@ -25,7 +25,7 @@ public final class Latency {
     }
 
     void addToSum(long micros) {
-        sumMicros += micros;
+        sumMicros += (double) micros;
     }
 
     void add(Latency other) {

@@ -15,9 +15,6 @@ import java.util.Optional;
  */
 public record Sample(
         String id, Optional<Instant> release, Counts counts, int rejected, String rejectedFor, Latency latency) {
-    /** A latency counts with at most a day in the sum, which therefore cannot overflow in real use. */
-    private static final long MICROS_MAX = 86_400_000_000L;
-
     /** Reads an entry of a report. Numbers that contradict each other are lowered. */
     public static Sample read(JsonNode json) {
         int requests = count(json.path("requests"), Integer.MAX_VALUE);
@@ -31,8 +28,7 @@ public record Sample(
                 left -= count;
             }
         }
-        long sumMax = Math.min(requests - left, Long.MAX_VALUE / MICROS_MAX) * MICROS_MAX;
-        latency.addToSum(Math.clamp(json.path("latencySumMicros").asLong(), 0, sumMax));
+        latency.addToSum(Math.max(0, json.path("latencySumMicros").asLong()));
         return new Sample(
                 json.path("id").asText(),
                 Timestamps.parse(json.path("release").asText()),
