@@ -104,6 +104,15 @@ groups:
         annotations:
           summary: "{{ $labels.workload }} ({{ $labels.kind }}) has failed."
 
+      - alert: MoorageRequestsFailing
+        expr: >-
+          sum by (kind, workload, role) (rate(moorage_plugin_service_request_errors_total[5m]))
+          / sum by (kind, workload, role) (rate(moorage_plugin_service_requests_total[5m])) > 0.05
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.workload }} fails {{ $value | humanizePercentage }} of its requests."
+
       - alert: MoorageTaskMemoryNearLimit
         expr: >-
           max by (framework, workload, role) (moorage_task_memory_rss_bytes / moorage_task_memory_limit_bytes) > 0.9

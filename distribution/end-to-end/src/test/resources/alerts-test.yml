@@ -25,6 +25,8 @@ tests:
       - {series: 'moorage_workload_desired{kind="batch"}', values: 2+0x30 2+0x30}
       - {series: 'moorage_workload_status{status="crashing"}', values: _x31 1+0x30}
       - {series: 'moorage_workload_status{status="failed"}', values: _x31 1+0x30}
+      - {series: 'moorage_plugin_service_request_errors_total', values: 0+4x30 126+6x30}
+      - {series: 'moorage_plugin_service_requests_total', values: 0+100x61}
       - {series: 'moorage_task_memory_rss_bytes', values: 89+0x30 91+0x30}
       - {series: 'moorage_task_memory_limit_bytes', values: 100+0x30 100+0x30}
       - {series: 'moorage_task_cpu_periods_total', values: 0+10x30 310+10x30}
@@ -51,6 +53,7 @@ tests:
           - {labels: '{alertname="MoorageServiceBelowInstanceCount"}', value: 1}
           - {labels: '{alertname="MoorageServiceCrashLooping"}', value: 1}
           - {labels: '{alertname="MoorageWorkloadFailed"}', value: 1}
+          - {labels: '{alertname="MoorageRequestsFailing"}', value: 1}
           - {labels: '{alertname="MoorageTaskMemoryNearLimit"}', value: 1}
           - {labels: '{alertname="MoorageTaskCpuThrottled"}', value: 1}
           - {labels: '{alertname="MoorageFrequentEvictions"}', value: 1}

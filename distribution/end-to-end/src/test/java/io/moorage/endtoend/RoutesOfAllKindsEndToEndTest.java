@@ -62,6 +62,15 @@ class RoutesOfAllKindsEndToEndTest {
         assertThat(get("nb.localhost")).endsWith("service\n");
         assertThat(moor("describe", "notebook"))
                 .contains("http://own.localhost:" + port, "belongs to port 0 of '/web'");
+        cluster.await("the job has figures", () -> moor("describe", "notebook").contains("of which 0 failed"));
+        cluster.await("the service has figures", () -> moor("describe", "web").contains("Z (current) "));
+        get("nb.localhost");
+        get("own.localhost");
+        cluster.await(
+                "top shows both",
+                () -> moor("top")
+                        .matches("(?s)(?=.*REQ/S.*/web +service )(?=.*REQ/S.*notebook +batch ).*"));
+        assertThat(moor("top", "workloads")).containsPattern("ALLOCATED +REQ/S +ERROR % +P95 MS");
 
         remove("service/web");
         awaitPage("nb.localhost", "job");

@@ -7,6 +7,9 @@ import io.moorage.api.Role;
 import io.moorage.api.scheduler.Metric;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -152,7 +155,7 @@ class TrafficTest extends RequestScenario {
     }
 
     private String release() {
-        return catalog("web").at("/ports/0/backends/0/release").asText();
+        return Collections.max(catalog("web").findValuesAsText("release"), Comparator.comparing(Instant::parse));
     }
 
     private JsonNode item(String query) {
