@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,7 @@ class MonitoringTest {
         prometheus = new PrometheusServer(shell.home());
         post("/v2/apps", """
                 {"id": "/shop/web", "role": "shop", "cpus": 0.1, "mem": 128, "portDefinitions": [{"name": "metrics"}],
+                 "labels": {"HAPROXY_0_VHOST": "shop.test"},
                  "cmd": "echo orders_total 7 > metrics; $JAVA_HOME/bin/jwebserver -b 127.0.0.1 -p $PORT0 -d $PWD"}""");
         post("/v2/apps", """
                 {"id": "/busy", "cmd": "while :; do :; done", "cpus": 0.02, "mem": 32, "resourceLimits": {"cpus": 0.02}}""");
@@ -73,6 +75,20 @@ class MonitoringTest {
                 {"name": "report", "schedule": "R//PT1H", "command": "exit 1", "retries": 0, "mem": 32, "disk": 1}""");
         prometheus.await("count(up{job=~'moorage-.*'} == 1) == 3");
         prometheus.await("count(moorage_task_threads) == 2");
+        startProxy();
+    }
+
+    /** The proxy has the credential that {@code moor setup} gives an ingress. */
+    private void startProxy() {
+        shell.output("""
+                PATH=~/moorage:$PATH
+                (umask 077; MOOR_TOKEN=$(cat admin) moor token create edge --renewing ingress > credential)
+                moor proxy --credential credential --http 127.0.0.1:%1$d --service-ports none > proxy.log 2>&1 &
+                echo $! > clients
+                while sleep 0.3; do curl -s -H 'Host: shop.test' 127.0.0.1:%1$d/metrics || true; done > /dev/null 2>&1 &
+                echo $! >> clients
+                """.formatted(Ports.free()));
+        prometheus.await("moorage_plugin_service_request_duration_seconds_count{workload='/shop/web',release!=''} > 0");
     }
 
     /** Follows the comments in the example, and shortens its waiting times. */
@@ -93,6 +109,7 @@ class MonitoringTest {
         if (prometheus != null) {
             prometheus.stop();
         }
+        shell.output("kill $(cat clients) || true");
         shell.close();
     }
 
@@ -172,7 +189,7 @@ class MonitoringTest {
     @Test
     void shouldShowATenantOnlyItsWorkloads() {
         assertThat(shell.output(curl("tenant", MASTER + "/metrics")))
-                .contains("/shop/web")
+                .contains("/shop/web", "moorage_plugin_service_request_duration_seconds_bucket")
                 .doesNotContain("/busy", "sweep", "jvm_");
         for (var url : List.of(relayedUrl(), directUrl(), MASTER + "/moorage/v1/discovery/prometheus")) {
             var status = "-o /dev/null -w '%{http_code}' " + url;

@@ -62,7 +62,7 @@ class RoutesOfAllKindsEndToEndTest {
         assertThat(get("nb.localhost")).endsWith("service\n");
         assertThat(moor("describe", "notebook"))
                 .contains("http://own.localhost:" + port, "belongs to port 0 of '/web'");
-        cluster.await("the job has figures", () -> moor("describe", "notebook").contains("of which 0 failed"));
+        cluster.await("the job has figures", () -> moor("describe", "notebook").contains("P95 MS"));
         cluster.await("the service has figures", () -> moor("describe", "web").contains("Z (current) "));
         get("nb.localhost");
         get("own.localhost");
