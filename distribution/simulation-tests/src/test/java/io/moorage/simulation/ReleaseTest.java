@@ -476,7 +476,7 @@ class ReleaseTest {
     }
 
     private static String routed(String id, String command) {
-        return service(id, command, "'port': 8080, 'publish': 'auto', 'health': 'none'");
+        return service(id, command, "'port': 8080, 'publish': 'auto', 'proxy': {'mode': 'http'}, 'health': 'none'");
     }
 
     @Test

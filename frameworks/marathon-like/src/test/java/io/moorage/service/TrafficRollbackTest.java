@@ -269,6 +269,30 @@ class TrafficRollbackTest extends RequestScenario {
     }
 
     @Test
+    void shouldCompareWithTheLastHealthyVersionWhenAnUpdateIsOverridden() {
+        perSecond = 5;
+        var old = update(2, "", 0.1);
+        pass(25);
+        errorRates.put("shop:3", 0.1);
+
+        send("PUT", KIND + "?force=true", definition("web", web("shop:3", 2, "")), 200);
+
+        assertRolledBackTo(old);
+    }
+
+    @Test
+    void shouldNotWaitForConnectionsWhichHaveNoStatus() {
+        perSecond = 2;
+        var database = "'port':5432,'publish':'auto','image':'shop:";
+        run(database + "1'", 201);
+        pass(20);
+
+        run(database + "2'", 200);
+
+        assertThat(finish()).isLessThan(20);
+    }
+
+    @Test
     void shouldNeverRollBackARollback() {
         update(1, "", 0);
         finish();

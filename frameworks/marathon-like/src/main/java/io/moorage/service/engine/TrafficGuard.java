@@ -62,7 +62,13 @@ final class TrafficGuard {
         return step.comparison() != Deployment.Comparison.NONE
                 && step.stage() == deployment.stage()
                 && !deployment.halted()
-                && app.definition().networking().ports().stream().anyMatch(Networking.Port::isServed);
+                && app.definition().networking().ports().stream().anyMatch(TrafficGuard::hasStatuses);
+    }
+
+    private static boolean hasStatuses(Networking.Port port) {
+        return port.isServed()
+                && (!port.exposure().routes().isEmpty()
+                        || port.exposure().proxy().http());
     }
 
     static Optional<TrafficGuard> start(ServiceState state, App app, App previous, Instant now) {
