@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Updates under traffic, whose responses the test reports as a proxy would. */
+@Tag("slow")
 class TrafficRollbackTest extends RequestScenario {
     private static final String FIGURES = "The new version of '/web' failed \\d+ of \\d+ requests \\([0-9.]+%\\) with a 5xx status\\. "
             + "In the same \\d+ s, the previous version failed 0 of \\d+ \\(0\\.0%\\)\\.";
