@@ -189,7 +189,7 @@ public final class ApplicationOperator extends Operator<Application, Status> {
                         .forEach(
                                 part -> roles.add(part.definition().path("role").asText())));
         var left = context.children().isEmpty()
-                ? EnvironmentVolumes.destroy(roles, context)
+                ? EnvironmentWorkloads.remove(roles, context).or(() -> EnvironmentVolumes.destroy(roles, context))
                 : Optional.of("Removing its parts.");
         left.ifPresentOrElse(
                 step -> context.state(Workload.State.STOPPING, "It has expired. " + step), context::removeWorkload);

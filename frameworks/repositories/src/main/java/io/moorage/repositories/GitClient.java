@@ -7,11 +7,19 @@ import io.moorage.workload.json.Parsed;
 import io.moorage.workload.operator.Context;
 import io.moorage.workload.operator.Outcome;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Sends requests to the git server from the repository's own task. A method returns nothing until a later call has its result. */
 record GitClient(Repository repository, Context context, ChildInstance task) {
+    private static final List<Map.Entry<String, String>> ADVICE = List.of(
+            Map.entry("Host key verification failed", "Put the output of 'ssh-keyscan' in 'knownHosts'."),
+            Map.entry("Permission denied (", "Check 'sshKey'."),
+            Map.entry("could not read Username", "Set 'token'."),
+            Map.entry("Authentication failed", "Check 'token'."),
+            Map.entry("certificate", "For a private authority, set 'ca'."));
+
     /**
      * A response of the server's API.
      *
@@ -88,13 +96,11 @@ record GitClient(Repository repository, Context context, ChildInstance task) {
 
     /** Returns the end of a program's errors, with the field that can fix them. */
     static String cause(String errors) {
-        var advice = errors.contains("Host key verification failed")
-                ? "Put the output of 'ssh-keyscan' in 'knownHosts'."
-                : errors.contains("Permission denied (")
-                        ? "Check 'sshKey'."
-                        : errors.contains("could not read Username") || errors.contains("Authentication failed")
-                                ? "Check 'token'."
-                                : errors.contains("certificate") ? "For a private authority, set 'ca'." : "";
+        var advice = ADVICE.stream()
+                .filter(entry -> errors.contains(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse("");
         // These lines follow every failure of SSH.
         var own = errors.replaceAll("(?s)fatal: Could not read from remote repository\\..*?exists\\.", "")
                 .replaceAll("(?s)More details here: https://curl.*", "");

@@ -199,7 +199,7 @@ final class Pipeline {
         }
         var application = applications.test(target);
         var release = Applications.releaseOf(application, target, 0);
-        var outcome = follow(application, release, "The test has failed.");
+        var outcome = follow(application, release);
         if (outcome.isPresent()) {
             return outcome.get();
         }
@@ -225,7 +225,7 @@ final class Pipeline {
         applications.destroy(target.testApplication());
         var application = applications.release(target);
         var release = Applications.releaseOf(application, target, target.run().releaseBefore());
-        return follow(application, release, "").orElseGet(() -> api.urls(application.report())
+        return follow(application, release).orElseGet(() -> api.urls(application.report())
                 .map(urls -> succeed(application, release.orElseThrow(), urls))
                 .orElse(target));
     }
@@ -240,7 +240,7 @@ final class Pipeline {
     }
 
     /** Returns the target's next state, or empty once the release has succeeded. */
-    private Optional<Target> follow(Child application, Optional<JsonNode> release, String failure) {
+    private Optional<Target> follow(Child application, Optional<JsonNode> release) {
         var refusal = applications.refusal(application.name());
         var phase = release.map(found -> found.path("phase").asText()).orElse("");
         var message = release.map(found -> found.path("message").asText()).orElse("");
@@ -251,13 +251,27 @@ final class Pipeline {
         return switch (phase) {
             case "SUCCEEDED" -> Optional.empty();
             case "FAILED", "ROLLED_BACK", "REPLACED" ->
-                Optional.of(next(Phase.FAILED, (phase.equals("ROLLED_BACK") ? "Rolled back." : failure) + " " + message)
+                Optional.of(next(Phase.FAILED, failure(application, phase, message))
                         .withLogs(release.flatMap(found -> found.optional("failedTask"))
                                 .filter(JsonNode::isObject)
                                 .map(Links::task)
                                 .orElse(logs(application))));
             default -> Optional.of(next(target.phase(), message));
         };
+    }
+
+    /** The message of a test's release also speaks of its other parts, which would be taken for the application's. */
+    private String failure(Child application, String phase, String message) {
+        if (target.phase() != Phase.TESTING) {
+            return phase.equals("ROLLED_BACK") ? "Rolled back. " + message : message;
+        }
+        return "The test has failed. "
+                + application.report().path("children").valueStream()
+                        .filter(child -> child.path("state").asText().equals(Workload.State.FAILED.name()))
+                        .map(child -> child.path("message").asText())
+                        .filter(own -> !own.isEmpty())
+                        .findFirst()
+                        .orElse(message);
     }
 
     private static String logs(Child application) {

@@ -61,6 +61,7 @@ final class RepositoryHooks implements OperatorHooks {
     public void addDetails(StoredWorkload workload, Workload report) {
         var status = status(workload);
         report.detail("url", workload.definition().path("url").asText()).detail("changes", trigger(workload));
+        report.afterRun("Each push is now released. See the results with: moor describe repository:" + workload.id());
         status.scan().readAt().ifPresent(at -> report.detail("last read", at.toString()));
         if (!status.targets().isEmpty()) {
             report.table(

@@ -10,8 +10,7 @@ import java.util.stream.Stream;
  * content nor its order matters. A failed request changes no target.
  */
 final class Scanner {
-    static final int PULLS_MAX = 100;
-
+    private static final int PULLS_MAX = 100;
     private static final Duration RETRY_MAX = Duration.ofMinutes(1);
 
     private final Repository repository;

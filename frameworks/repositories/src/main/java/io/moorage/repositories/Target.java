@@ -26,7 +26,7 @@ public record Target(
         String message,
         String url) {
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
-    private static final int MESSAGE_LENGTH_MAX = 800;
+    private static final int MESSAGE_LENGTH_MAX = 600;
 
     /** The steps in their order, and the results. */
     public enum Phase {

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 final class Targets {
     private static final int HISTORY_MAX = 20;
 
-    /** Requests that the server no longer lists are forgotten once they have no preview. */
-    private static final int TARGETS_MAX = 2 * Scanner.PULLS_MAX;
+    /** The status must stay below its limit. Requests from forks get only half, so that strangers cannot take all places. */
+    private static final int TARGETS_MAX = 120;
 
     private final String id;
     private final Repository repository;
@@ -104,12 +104,16 @@ final class Targets {
         boolean sameCommit = known.filter(old -> old.commit().equals(pull.commit()) && old.phase() != Phase.CLOSED)
                 .isPresent();
         var settings = settings(List.of(previews.routes(), new TreeMap<>(previews.variables()), previews.volumesFrom()));
+        boolean stale = !pull.changedAt().plus(previews.expire()).isAfter(now);
+        if (sameCommit && stale && known.get().phase() == Phase.EXPIRED && byName.size() > TARGETS_MAX / 4) {
+            close(pull.source().pull()); // It makes room, and returns with its next change.
+        }
         if (sameCommit && (known.get().phase() == Phase.EXPIRED || isAt(name, pull.commit(), settings))) {
             return;
         }
-        boolean stale = !pull.changedAt().plus(previews.expire()).isAfter(now);
+        int room = pull.source().fork() ? TARGETS_MAX / 2 : TARGETS_MAX;
         // A removal ends first, so that a request that is reopened starts from nothing.
-        if (known.map(old -> old.phase() == Phase.CLOSED).orElse(stale || byName.size() >= TARGETS_MAX)) {
+        if (known.map(old -> old.phase() == Phase.CLOSED).orElse(stale || byName.size() >= room)) {
             return;
         }
         boolean approved = !pull.source().fork() || (sameCommit && known.get().phase() != Phase.APPROVAL);
