@@ -1,5 +1,7 @@
 package io.moorage.simulation;
 
+import io.moorage.engine.change.SecretId;
+import io.moorage.engine.change.StoredSecret;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
@@ -447,5 +449,11 @@ public final class SimCluster {
                 ? Optional.empty()
                 : Optional.of("%s wants %d tasks and tracks %s, but %d are running"
                         .formatted(scheduler.name(), scheduler.wanted(), scheduler.tasks(), running));
+    }
+
+    /** Submits a secret's value, which the simulation does not encrypt. */
+    public void setSecret(Role role, String name, String value) {
+        var secret = new StoredSecret(new SecretId(role, name), "key", Blob.utf8(value), world().now());
+        master().operate(ticket -> new Command.SetSecret(ticket, secret, Optional.empty()), () -> {});
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.simulation;
 
+import io.moorage.api.Blob;
+import java.util.stream.Stream;
 import io.moorage.api.AgentId;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExecutorInfo;
@@ -42,8 +44,10 @@ final class SimSecrets {
         var values = new SecretAccess(state, agentId)
                 .requester(request).stream()
                         .flatMap(task -> request.references().stream()
-                                .flatMap(reference -> version(state, task.role(), reference.name()).stream()))
-                        .map(StoredSecret.Version::ciphertext)
+                                .flatMap(reference -> reference.token().isPresent()
+                                        ? Stream.of(Blob.utf8("token"))
+                                        : version(state, task.role(), reference.name()).stream()
+                                                .map(StoredSecret.Version::ciphertext)))
                         .toList();
         return values.size() == request.references().size()
                 ? new ToAgent.SecretValues(request.requestId(), values, "")

@@ -69,9 +69,12 @@ record ClusterApi(Context context) {
         return forEachSecret(from, "POST", "secret-copies/", to, body);
     }
 
-    /** Like {@link #copySecrets}. */
-    Optional<String> removeSecrets(Role role) {
-        return forEachSecret(role, "DELETE", "secrets/", role, JsonText.object());
+    /** Removes an environment's secrets, unless somebody else runs an application there. Returns whether that is done. */
+    boolean removeSecrets(String application, Role role) {
+        return call("GET", "workloads/application/" + application, Map.of(), JsonText.object())
+                .filter(found -> found.exitCode() != 404
+                        || forEachSecret(role, "DELETE", "secrets/", role, JsonText.object()).isPresent())
+                .isPresent();
     }
 
     private Optional<String> forEachSecret(Role listed, String method, String path, Role role, JsonNode body) {

@@ -69,9 +69,9 @@ final class Pipeline {
         boolean released = applications.destroy(target.application());
         boolean tested = applications.destroy(target.testApplication());
         if (released && tested) {
-            var own = api.removeSecrets(applications.role(target.application()));
-            var ofTests = api.removeSecrets(applications.role(target.testApplication()));
-            if (own.isPresent() && ofTests.isPresent() && target.phase() == Phase.CLOSED) {
+            boolean own = api.removeSecrets(target.application(), applications.role(target.application()));
+            boolean ofTests = api.removeSecrets(target.testApplication(), applications.role(target.testApplication()));
+            if (own && ofTests && target.phase() == Phase.CLOSED) {
                 targets.forget(target);
             }
         }
@@ -248,30 +248,17 @@ final class Pipeline {
             var cause = refusal.orElse("It was removed.");
             return Optional.of(next(Phase.FAILED, "Cannot release %s. %s".formatted(application.id(), cause)));
         }
+        var failure = target.phase() == Phase.TESTING ? "The test has failed. " : phase.equals("ROLLED_BACK") ? "Rolled back. " : "";
         return switch (phase) {
             case "SUCCEEDED" -> Optional.empty();
             case "FAILED", "ROLLED_BACK", "REPLACED" ->
-                Optional.of(next(Phase.FAILED, failure(application, phase, message))
+                Optional.of(next(Phase.FAILED, failure + message)
                         .withLogs(release.flatMap(found -> found.optional("failedTask"))
                                 .filter(JsonNode::isObject)
                                 .map(Links::task)
                                 .orElse(logs(application))));
             default -> Optional.of(next(target.phase(), message));
         };
-    }
-
-    /** The message of a test's release also speaks of its other parts, which would be taken for the application's. */
-    private String failure(Child application, String phase, String message) {
-        if (target.phase() != Phase.TESTING) {
-            return phase.equals("ROLLED_BACK") ? "Rolled back. " + message : message;
-        }
-        return "The test has failed. "
-                + application.report().path("children").valueStream()
-                        .filter(child -> child.path("state").asText().equals(Workload.State.FAILED.name()))
-                        .map(child -> child.path("message").asText())
-                        .filter(own -> !own.isEmpty())
-                        .findFirst()
-                        .orElse(message);
     }
 
     private static String logs(Child application) {

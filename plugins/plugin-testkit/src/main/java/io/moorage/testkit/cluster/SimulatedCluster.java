@@ -7,6 +7,7 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.Experimental;
 import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.Stable;
 import io.moorage.api.Value;
 import io.moorage.api.scheduler.Request;
@@ -201,6 +202,15 @@ public final class SimulatedCluster {
      */
     public void drain(SimulatedAgent agent, Duration deadline) {
         cluster.drain(agent.id(), deadline);
+    }
+
+    /**
+     * Sets a secret, as {@code moor secret set} does. The simulation generates none.
+     *
+     * @since 0.6
+     */
+    public void setSecret(Role role, String name, String value) {
+        cluster.setSecret(role, name, value);
     }
 
     /** Makes the task exit now with the given code. */
