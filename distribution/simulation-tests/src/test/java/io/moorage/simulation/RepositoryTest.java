@@ -129,6 +129,9 @@ class RepositoryTest {
         assertThat(git.secretCalls).contains("POST secret-copies/key red/env.shop.pr-7", "POST secret-copies/key red/env.shop.pr-7-test");
 
         git.pull(7, target("#7").path("commit").asText(), false, "closed");
+        cluster.settle();
+        shop.stepBy(Duration.ofMillis(5));
+        act("sync", "{}");
         shop.until(() -> target("#7").isEmpty());
         cluster.settle();
 
