@@ -53,6 +53,7 @@
     <module>frameworks/pools</module>
     <module>frameworks/applications</module>
     <module>frameworks/repositories</module>
+    <module>frameworks/postgres</module>
     <module>frameworks/mesos-driver</module>
     <module>frameworks/spark</module>
     <module>agent/engine</module>

@@ -87,6 +87,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-postgres</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Only for the build order: a test installs its zip. -->
       <groupId>io.moorage</groupId>
       <artifactId>moorage-example-crew</artifactId>

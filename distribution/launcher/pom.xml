@@ -84,6 +84,12 @@
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-postgres</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Not on the class path: their zips are copied, and this only builds them first. -->
     <dependency>
       <groupId>io.moorage</groupId>
@@ -307,6 +313,12 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../frameworks/repositories/target</directory>
+                  <includes>
+                    <include>*-${project.version}.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../frameworks/postgres/target</directory>
                   <includes>
                     <include>*-${project.version}.zip</include>
                   </includes>

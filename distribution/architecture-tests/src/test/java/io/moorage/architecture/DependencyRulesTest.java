@@ -25,6 +25,7 @@ class DependencyRulesTest {
         "io.moorage.engines..",
         "io.moorage.pools..",
         "io.moorage.applications..",
+        "io.moorage.postgres..",
         "io.moorage.repositories..",
         "io.moorage.framework..",
         "io.moorage.binpacking..",
@@ -37,6 +38,7 @@ class DependencyRulesTest {
         "io.moorage.engines..",
         "io.moorage.pools..",
         "io.moorage.applications..",
+        "io.moorage.postgres..",
         "io.moorage.repositories.."
     };
     private static final String SHARED = "io.moorage.framework..";

@@ -27,6 +27,7 @@ class PurityRulesTest {
         "io.moorage.engines.records..",
         "io.moorage.applications..",
         "io.moorage.repositories..",
+        "io.moorage.postgres..",
         "io.moorage.pools.cost..",
         "io.moorage.pools.fleet..",
         "io.moorage.pools.growth..",

@@ -20,6 +20,7 @@ final class PluginFormats {
                 classesOf("frameworks/pools"),
                 classesOf("frameworks/applications"),
                 classesOf("frameworks/repositories"),
+                classesOf("frameworks/postgres"),
                 classesOf("plugins/cni")
             },
             PluginFormats.class.getClassLoader());
@@ -39,6 +40,7 @@ final class PluginFormats {
                 table("pools-charged", record("pools.cost.CostLedger$Progress")),
                 table("application-status", record("applications.Status")),
                 table("repository-status", record("repositories.Status")),
+                table("postgres-status", record("postgres.Status")),
                 plainJson("cni-namespace", record("plugin.cni.NetworkNamespace$State")));
     }
 

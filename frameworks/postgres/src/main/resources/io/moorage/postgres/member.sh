@@ -1,0 +1,1 @@
+# Runs one member of a database.
