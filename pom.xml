@@ -114,6 +114,7 @@
     <!-- 3.10 needs Java 17, and the Mesos driver runs on Java 8. -->
     <zookeeper.version>3.9.6</zookeeper.version>
     <sqlite.version>3.55.0.0</sqlite.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
@@ -289,7 +290,7 @@
         <artifactId>httpclient5</artifactId>
         <version>${httpclient.version}</version>
       </dependency>
-      <!-- Writes certificates, which the JDK can only read; docker-java brings it along anyway, in an older version. -->
+      <!-- Writes certificates, which the JDK can only read, and checks bcrypt hashes; docker-java brings it along anyway, in an older version. -->
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
@@ -446,6 +447,12 @@
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
         <version>${sqlite.version}</version>
+      </dependency>
+      <!-- Checks the MD5 hashes of htpasswd, which the JDK cannot. Commons Compress needs it too. Apache-2.0. -->
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
       <!-- Reads and writes tar archives of outputs and bundles, which the JDK cannot. docker-java needs it too. -->
       <dependency>

@@ -103,7 +103,7 @@ final class ServiceScheduler extends BundledScheduler implements OwnerAware {
                 start, (turn, id) -> engine.state().app(new AppId(id)).isPresent());
         addParticipant(history);
         var sources = new ServiceKind.Sources(
-                (turn, app) -> discovery.describe(turn, app, true),
+                (turn, app) -> discovery.describe(turn, app),
                 discovery::similar,
                 (turn, id) -> requestScaler.report(turn, id).or(() -> autoscaler.report(id)));
         services = new ServiceKind(engine, history, sources);

@@ -144,7 +144,7 @@ public record RoutedWorkload(
         private static final Pattern NETWORK = Pattern.compile("[\\p{XDigit}.:/]{1,43}");
         private static final Pattern GROUP = Pattern.compile("[^,\\s]+");
 
-        /** Traefik computes the hash for each request, so a high bcrypt cost would slow down all tenants. */
+        /** A proxy computes the hash for each wrong password, so a high bcrypt cost would slow down all tenants. */
         private static final Pattern LOGIN = Pattern.compile("[\\w .-]{1,64}:[\\w.@+-]{1,64}:"
                 + "(\\$2[aby]\\$(0[4-9]|10)\\$[./A-Za-z0-9]{53}"
                 + "|\\$(apr1|1)\\$[./A-Za-z0-9]{1,8}\\$[./A-Za-z0-9]{22}"

@@ -6,6 +6,7 @@ import io.moorage.discovery.catalog.Poller;
 import io.moorage.discovery.catalog.Registration;
 import io.moorage.discovery.catalog.Service;
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,6 +35,7 @@ final class Balancer implements AutoCloseable {
     private final RequestCounts counts;
     private final Reporter reporter;
     private final RequestQueues queues;
+    private final Logins logins = new Logins();
     private volatile Routes routes = Routes.NONE;
 
     Balancer(RequestCounts counts) {
@@ -46,8 +48,13 @@ final class Balancer implements AutoCloseable {
         return routes;
     }
 
+    Logins logins() {
+        return logins;
+    }
+
     synchronized void update(Routes changed) {
         routes = changed;
+        logins.retain(changed::logins);
         queues.review();
         queues.retain(changed::scaledServices);
     }
@@ -66,13 +73,15 @@ final class Balancer implements AutoCloseable {
     /** Takes instances in turn. The route is looked up again for each attempt. */
     private final class RoundRobin implements Lease {
         private final Function<Routes, Optional<Routes.Route>> lookup;
+        private final Affinity affinity;
         private Service.@Nullable Backend current;
         private int attempts;
 
         /** The instance that received the request and did not respond. */
         private Service.@Nullable Backend unresponsive;
 
-        private RoundRobin(Function<Routes, Optional<Routes.Route>> lookup) {
+        private RoundRobin(Function<Routes, Optional<Routes.Route>> lookup, Affinity affinity) {
+            this.affinity = affinity;
             this.lookup = lookup;
         }
 
@@ -81,7 +90,7 @@ final class Balancer implements AutoCloseable {
             release();
             current = attempts++ == ATTEMPTS_MAX
                     ? null
-                    : acquire(lookup, unresponsive).orElse(null);
+                    : acquire(lookup, affinity, unresponsive).orElse(null);
             if (current == null) {
                 giveUp.accept(new Rejection(502, "The service did not respond."));
             } else {
@@ -115,6 +124,7 @@ final class Balancer implements AutoCloseable {
         private final Function<Routes, Optional<Routes.Route>> lookup;
         private final RequestQueue.Kind kind;
         private final RequestLog.@Nullable Entry logged;
+        private final Affinity affinity;
         private String service;
         private Lease lease;
 
@@ -122,13 +132,15 @@ final class Balancer implements AutoCloseable {
                 Routes.Route route,
                 boolean queued,
                 RequestQueue.Kind kind,
+                Affinity affinity,
                 Function<Routes, Optional<Routes.Route>> lookup,
                 RequestLog.@Nullable Entry logged) {
+            this.affinity = affinity;
             this.lookup = lookup;
             this.kind = kind;
             this.logged = logged;
             service = route.service;
-            lease = leaseOf(service, queued, kind, lookup);
+            lease = leaseOf(service, queued, kind, affinity, lookup);
         }
 
         @Override
@@ -145,7 +157,7 @@ final class Balancer implements AutoCloseable {
                     logged.route = successor.get();
                     logged.release = "";
                 }
-                lease = leaseOf(service, successor.get().scale.followsRequests(), kind, lookup);
+                lease = leaseOf(service, successor.get().scale.followsRequests(), kind, affinity, lookup);
                 next(loop, use, giveUp);
             });
         }
@@ -161,16 +173,27 @@ final class Balancer implements AutoCloseable {
         }
 
         @Override
+        public void addHeaders(HttpHeaders response) {
+            affinity.setCookie(response);
+        }
+
+        @Override
         public void release() {
             lease.release();
         }
     }
 
     private Lease leaseOf(
-            String service, boolean queued, RequestQueue.Kind kind, Function<Routes, Optional<Routes.Route>> lookup) {
+            String service,
+            boolean queued,
+            RequestQueue.Kind kind,
+            Affinity affinity,
+            Function<Routes, Optional<Routes.Route>> lookup) {
         Function<Routes, Optional<Routes.Route>> own =
                 current -> lookup.apply(current).filter(route -> route.service.equals(service));
-        return queued ? queues.of(service).lease(() -> own.apply(routes), kind) : new RoundRobin(own);
+        return queued
+                ? queues.of(service).lease(() -> own.apply(routes), kind, affinity)
+                : new RoundRobin(own, affinity);
     }
 
     /**
@@ -182,11 +205,12 @@ final class Balancer implements AutoCloseable {
             Routes.Route route,
             RequestHead head,
             RequestLog.Entry logged,
+            Affinity affinity,
             Function<Routes, Optional<Routes.Route>> lookup)
             throws Rejection {
         boolean queued = route.scale.followsRequests() && !isProbe(route, head);
         if (queued || !route.port.backends().isEmpty()) {
-            return new Succession(route, queued, RequestQueue.Kind.REQUEST, lookup, logged);
+            return new Succession(route, queued, RequestQueue.Kind.REQUEST, affinity, lookup, logged);
         }
         // A line that starts with '#' is also valid as Prometheus' metrics.
         throw route.scale.sleeps() && route.scale.retryAfterSeconds() == 0
@@ -200,21 +224,28 @@ final class Balancer implements AutoCloseable {
                 && route.scale.ignore().contains(message.uri().split("\\?", 2)[0]);
     }
 
-    /** Returns the lease of a TCP connection. */
-    Lease connection(Function<Routes, Optional<Routes.Route>> lookup) {
-        var found = lookup.apply(routes);
-        var lease = found.filter(route -> route.scale.followsRequests())
-                .<Lease>map(route -> new Succession(route, true, RequestQueue.Kind.CONNECTION, lookup, null))
-                .orElseGet(() -> new RoundRobin(lookup));
-        return found.isPresent() ? new CountedConnection(lease, counts.of(found.get())) : lease;
+    /** Returns the lease of a TCP connection. It fails if its port has meanwhile got a login. */
+    Lease connection(Function<Routes, Optional<Routes.Route>> any) {
+        var lookup = any.andThen(found -> found.filter(route -> route.login.isEmpty()));
+        var affinity = new Affinity();
+        var current = lookup.apply(routes);
+        var lease = current.filter(route -> route.scale.followsRequests())
+                .<Lease>map(route -> new Succession(route, true, RequestQueue.Kind.CONNECTION, affinity, lookup, null))
+                .orElseGet(() -> new RoundRobin(lookup, affinity));
+        return current.isPresent() ? new CountedConnection(lease, counts.of(current.get())) : lease;
     }
 
     private synchronized Optional<Service.Backend> acquire(
-            Function<Routes, Optional<Routes.Route>> lookup, Service.@Nullable Backend unresponsive) {
+            Function<Routes, Optional<Routes.Route>> lookup,
+            Affinity affinity,
+            Service.@Nullable Backend unresponsive) {
         var chosen = lookup.apply(routes)
                 .flatMap(route -> unresponsive != null && lacksSpare(route.port.backends(), unresponsive)
                         ? Optional.of(unresponsive)
-                        : route.next(this::trusted).or(() -> route.next(any -> true)));
+                        : affinity.candidates(route.instances, this::trusted)
+                                .next(this::trusted)
+                                .or(() -> route.next(any -> true)));
+        chosen.ifPresent(affinity::chosen);
         chosen.ifPresent(backend -> active.merge(backend.key(), 1, Integer::sum));
         return chosen;
     }
@@ -263,6 +294,7 @@ final class Balancer implements AutoCloseable {
 
     @Override
     public void close() {
+        logins.close();
         reporter.close();
     }
 }

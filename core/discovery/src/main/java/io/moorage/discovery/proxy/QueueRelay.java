@@ -56,7 +56,7 @@ public final class QueueRelay implements AutoCloseable {
     /** One port of a service, as HTTP or as TCP. */
     public record Name(String service, int index, boolean http) {}
 
-    public record Target(Scale scale, List<Service.Backend> backends) {}
+    public record Target(Scale scale, Service.Port port) {}
 
     private record Open(Listener listener, int port) {}
 
@@ -92,15 +92,14 @@ public final class QueueRelay implements AutoCloseable {
         var ports = new HashMap<Name, Integer>();
         for (var entry : targets.entrySet()) {
             var name = entry.getKey();
-            var backends = entry.getValue().backends();
+            var served = entry.getValue().port().atRelay();
             int port = (open.containsKey(name) ? open.get(name) : listen(name)).port();
-            var served = new Service.Port(port, name.http(), List.of(), List.of(), backends, List.of(), List.of());
             routes.byPort()
                     .put(
                             port,
                             new Routes.Route(
                                     name.service(), served, entry.getValue().scale()));
-            backends.forEach(backend -> routes.keys().add(backend.key()));
+            served.backends().forEach(backend -> routes.keys().add(backend.key()));
             ports.put(name, port);
         }
         balancer.update(routes);

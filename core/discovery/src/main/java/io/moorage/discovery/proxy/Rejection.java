@@ -7,32 +7,27 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /** A response of the proxy itself to a request that it does not forward. It has no stack trace. */
 final class Rejection extends Exception {
     private static final long serialVersionUID = 1;
 
     private final int status;
-    private final String location;
-    private final int retryAfterSeconds;
+    private final transient Map<CharSequence, String> headers;
 
     Rejection(int status, String message) {
-        this(status, message, "");
+        this(status, message, Map.of());
     }
 
-    Rejection(int status, String message, String location) {
-        this(status, message, location, 0);
-    }
-
-    private Rejection(int status, String message, String location, int retryAfterSeconds) {
+    Rejection(int status, String message, Map<CharSequence, String> headers) {
         super(message, null, false, false);
         this.status = status;
-        this.location = location;
-        this.retryAfterSeconds = retryAfterSeconds;
+        this.headers = headers;
     }
 
     static Rejection unavailable(String message, int retryAfterSeconds) {
-        return new Rejection(503, message, "", retryAfterSeconds);
+        return new Rejection(503, message, Map.of(HttpHeaderNames.RETRY_AFTER, Integer.toString(retryAfterSeconds)));
     }
 
     int status() {
@@ -45,12 +40,7 @@ final class Rejection extends Exception {
         response.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, "text/plain")
                 .setInt(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes());
-        if (!location.isEmpty()) {
-            response.headers().set(HttpHeaderNames.LOCATION, location);
-        }
-        if (retryAfterSeconds > 0) {
-            response.headers().setInt(HttpHeaderNames.RETRY_AFTER, retryAfterSeconds);
-        }
+        headers.forEach(response.headers()::set);
         return response;
     }
 }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +29,8 @@ final class RequestQueue {
     private static final long AVOID_NANOS = Duration.ofSeconds(5).toNanos();
     /** No instance is tried again sooner. It may still be starting. */
     private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
+    /** The requests that wait for certain instances and are passed at once. {@link #review} passes more. */
+    private static final int PASSED_MAX = 100;
 
     private final Map<String, Integer> active = new HashMap<>();
     private final Map<Service.Backend, Long> failedAt = new HashMap<>();
@@ -39,7 +40,6 @@ final class RequestQueue {
     private int running;
     private int peak;
     private int reportedPeak;
-    private int rotation;
 
     /** What a lease is for. */
     enum Kind {
@@ -58,21 +58,26 @@ final class RequestQueue {
     }
 
     /** @param route looks up the current route */
-    Lease lease(Supplier<Optional<Routes.Route>> route, Kind kind) {
-        return new Ticket(route, kind);
+    Lease lease(Supplier<Optional<Routes.Route>> route, Kind kind, Affinity affinity) {
+        return new Ticket(route, kind, affinity);
     }
 
     private final class Ticket implements Lease {
         private final Supplier<Optional<Routes.Route>> route;
         private final Kind kind;
+        private final Affinity affinity;
         private Service.@Nullable Backend current;
         private @Nullable Callbacks callbacks;
         private long waitingSince;
         private boolean attempted;
+        /** Whether it last waited for only some of the instances. */
+        private boolean selective;
+
         /** Only the client's loop writes it. */
         private boolean released;
 
-        Ticket(Supplier<Optional<Routes.Route>> route, Kind kind) {
+        Ticket(Supplier<Optional<Routes.Route>> route, Kind kind, Affinity affinity) {
+            this.affinity = affinity;
             this.route = route;
             this.kind = kind;
         }
@@ -178,8 +183,14 @@ final class RequestQueue {
     /** Leaves requests for another port, which may have other instances, to {@link #review}. */
     private void dispatch() {
         long now = System.nanoTime();
-        while (!waiting.isEmpty() && decide(waiting.getFirst(), now)) {
-            waiting.removeFirst();
+        int passed = 0;
+        for (var tickets = waiting.iterator(); tickets.hasNext(); ) {
+            var ticket = tickets.next();
+            if (decide(ticket, now)) {
+                tickets.remove();
+            } else if (!ticket.selective || ++passed > PASSED_MAX) {
+                break;
+            }
         }
         if (waiting.size() > 1 && waiting.getLast().kind == Kind.CONNECTION && decide(waiting.getLast(), now)) {
             waiting.removeLast();
@@ -191,9 +202,10 @@ final class RequestQueue {
         var route = ticket.route.get().orElse(null);
         var scale = route == null ? Scale.NONE : route.scale;
         int limit = ticket.kind == Kind.REQUEST && scale.followsRequests() ? scale.concurrency() : Integer.MAX_VALUE;
-        var chosen = leastBusy(route == null ? List.of() : route.port.backends(), limit, now);
+        var chosen = route == null ? null : choose(ticket, route.instances, limit, now);
         if (chosen != null) {
             ticket.current = chosen;
+            ticket.affinity.chosen(chosen);
             active.merge(chosen.key(), 1, Integer::sum);
             running++;
             ticket.deliver(callbacks -> callbacks.use().accept(chosen));
@@ -209,12 +221,26 @@ final class RequestQueue {
         return true;
     }
 
+    /** A new client does not wait for busy canaries, because the service grows only by instances of the old release. */
+    private Service.@Nullable Backend choose(Ticket ticket, Rotation instances, int limit, long now) {
+        var candidates = ticket.affinity.candidates(instances, backend -> !failedAt.containsKey(backend));
+        var chosen = leastBusy(candidates, limit, now);
+        if (chosen == null && ticket.affinity.isNew() && candidates == instances.canaries) {
+            candidates = instances.all;
+            chosen = leastBusy(candidates, limit, now);
+        }
+        ticket.selective = candidates != instances.all;
+        return chosen;
+    }
+
     /** Equally busy instances take turns, so that a canary gets its share of a light load. */
-    private Service.@Nullable Backend leastBusy(List<Service.Backend> backends, int limit, long now) {
+    private Service.@Nullable Backend leastBusy(Rotation.Group group, int limit, long now) {
+        var backends = group.backends;
+        int turn = group.turn();
         Service.Backend best = null;
         long bestRank = Long.MAX_VALUE;
         for (int i = 0; i < backends.size(); i++) {
-            var backend = backends.get(Math.floorMod(rotation + i, backends.size()));
+            var backend = backends.get(Math.floorMod(turn + i, backends.size()));
             int busy = active.getOrDefault(backend.key(), 0);
             var failed = failedAt.get(backend);
             long rank = busy + (failed == null ? 0L : Integer.MAX_VALUE);
@@ -223,7 +249,9 @@ final class RequestQueue {
                 bestRank = rank;
             }
         }
-        rotation += best == null ? 0 : 1;
+        if (best != null) {
+            group.advance();
+        }
         return best;
     }
 

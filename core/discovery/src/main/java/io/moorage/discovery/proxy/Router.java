@@ -1,5 +1,7 @@
 package io.moorage.discovery.proxy;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -15,6 +17,22 @@ interface Router {
         }
     }
 
+    /** The instance gets the header {@code Authorization} too, as behind Traefik. */
+    private static Lease lease(
+            Balancer balancer,
+            Routes.Route route,
+            RequestHead head,
+            ForwardedHeaders.Client client,
+            RequestLog.Entry logged,
+            Function<Routes, Optional<Routes.Route>> lookup)
+            throws Rejection {
+        var headers = head.message().headers();
+        var affinity = Affinity.of(route, headers, client);
+        Logins.Admitted admitted = () ->
+                balancer.request(route, head, logged, affinity, lookup.andThen(found -> found.filter(route::mayPassRequestsTo)));
+        return route.login.isEmpty() ? admitted.lease() : balancer.logins().admit(route.login.get(), headers, admitted);
+    }
+
     /** A service port, which sends all requests to one service. */
     record ByPort(Balancer balancer, Function<Routes, Optional<Routes.Route>> lookup) implements Router {
         @Override
@@ -24,8 +42,7 @@ interface Router {
             logged.route = route;
             checkAllowed(route, head, client);
             ForwardedHeaders.rewrite(head, client, head.uri(), "");
-            return balancer.request(
-                    route, head, logged, lookup.andThen(found -> found.filter(route::mayPassRequestsTo)));
+            return lease(balancer, route, head, client, logged, lookup);
         }
     }
 
@@ -66,25 +83,27 @@ interface Router {
             var rule = match.entry().rule();
             if (rule.redirect()
                     && hasTls
-                    && !head.uri().startsWith(ChallengeFeed.PREFIX)
+                    && (!head.uri().startsWith(ChallengeFeed.PREFIX)
+                            || match.entry().route().login.isPresent())
                     && httpsPort != 0
                     && !client.secure(head.message().headers())) {
-                throw new Rejection(308, "Use HTTPS.", httpsUrl(head));
+                throw new Rejection(308, "Use HTTPS.", Map.of(HttpHeaderNames.LOCATION, httpsUrl(head)));
             }
             var service = match.entry().route().service;
             logged.route = match.entry().route();
             checkAllowed(match.entry().route(), head, client);
             ForwardedHeaders.rewrite(head, client, match.uri(), match.stripped());
-            return balancer.request(
+            return lease(
+                    balancer,
                     match.entry().route(),
                     head,
+                    client,
                     logged,
                     routes -> Optional.ofNullable(routes.byHost().get(host))
                             .flatMap(current -> current.entry(rule.path()))
                             .filter(entry -> entry.route().service.equals(service)
                                     || entry.rule().strip().equals(rule.strip()))
-                            .map(Site.Entry::route)
-                            .filter(match.entry().route()::mayPassRequestsTo));
+                            .map(Site.Entry::route));
         }
 
         /** A client that named no port used 80, perhaps through a port mapping, and so can use 443. */

@@ -3,14 +3,12 @@ package io.moorage.discovery.proxy;
 import io.moorage.discovery.catalog.Scale;
 import io.moorage.discovery.catalog.Service;
 import java.net.InetAddress;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -21,27 +19,27 @@ import org.jspecify.annotations.Nullable;
  * The service behind each host name, path and service port. Of several claims, the first wins.
  *
  * @param keys the keys of all instances that may receive traffic
- * @param conflicts a warning for each claim that lost
+ * @param warnings one for each claim that lost, and for each login that cannot be read
  */
 record Routes(
         Map<String, Site> byHost,
         Map<Integer, Route> byPort,
         Map<Integer, Route> byUdpPort,
         Set<String> keys,
-        Set<String> conflicts) {
+        Set<String> warnings) {
     static final Routes NONE = new Routes(Map.of(), Map.of(), Map.of(), Set.of(), Set.of());
 
-    /** One port of a service, with its position in the round robin, which the {@link Balancer}'s lock guards. */
+    /** One port of a service, with the turns of its instances. */
     static final class Route {
         final String service;
         final Service.Port port;
         final Scale scale;
+        final Optional<Login> login;
+        final Rotation instances;
         /** Set by {@link RequestCounts} at the first request. */
         volatile @Nullable WorkloadCounts counts;
 
         private final Networks allowed;
-        // Routes are rebuilt at every change, which must not favour the first instance.
-        private int next = ThreadLocalRandom.current().nextInt();
 
         Route(String service, Service.Port port) {
             this(service, port, Scale.NONE);
@@ -52,6 +50,8 @@ record Routes(
             this.service = service;
             this.port = port;
             allowed = allowed(port);
+            login = Optional.of(port.login()).filter(text -> !text.isEmpty()).map(Login::parse);
+            instances = new Rotation(port);
         }
 
         /** The masters validate the list. One that this version cannot read allows no client. */
@@ -71,18 +71,12 @@ record Routes(
 
         /** Returns whether a request that this route has allowed may continue on a later one. */
         boolean mayPassRequestsTo(Route later) {
-            return service.equals(later.service) || port.allowed().equals(later.port.allowed());
+            return login.equals(later.login)
+                    && (service.equals(later.service) || port.allowed().equals(later.port.allowed()));
         }
 
         Optional<Service.Backend> next(Predicate<Service.Backend> usable) {
-            var backends = port.backends();
-            for (int i = 0; i < backends.size(); i++) {
-                var backend = backends.get(Math.floorMod(next++, backends.size()));
-                if (usable.test(backend)) {
-                    return Optional.of(backend);
-                }
-            }
-            return Optional.empty();
+            return instances.all.next(usable);
         }
     }
 
@@ -90,26 +84,29 @@ record Routes(
         var routes = new Routes(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashSet<>(), new HashSet<>());
         for (var service : services) {
             for (var port : service.ports()) {
-                if (isInGroups(port, config)) {
+                if (port.isInGroups(config.groups())) {
                     var route = new Route(service.id(), port, service.scale());
                     port.backends().forEach(backend -> routes.keys.add(backend.key()));
+                    if (route.login.filter(login -> !login.isReadable()).isPresent()) {
+                        routes.warnings.add(
+                                "Cannot check the passwords for '%s': a read-only token does not get their hash. Use an ingress credential."
+                                        .formatted(service.id()));
+                    }
                     port.allRoutes().forEach(rule -> routes.claim(rule, route));
-                    if (port.servicePort() != 0 && config.servicePorts().test(port.servicePort())) {
+                    if (port.opensServicePort() && config.servicePorts().test(port.servicePort())) {
                         routes.claim(routes.byPort, "", route);
                     }
                 }
             }
             for (var port : service.udpPorts()) {
-                if (isInGroups(port, config) && config.servicePorts().test(port.servicePort())) {
+                if (port.isInGroups(config.groups())
+                        && port.login().isEmpty()
+                        && config.servicePorts().test(port.servicePort())) {
                     routes.claim(routes.byUdpPort, "/udp", new Route(service.id(), port));
                 }
             }
         }
         return routes;
-    }
-
-    private static boolean isInGroups(Service.Port port, ProxyConfig config) {
-        return config.groups().isEmpty() || !Collections.disjoint(config.groups(), port.groups());
     }
 
     /** Returns the IDs of the services that get requests or TCP connections. */
@@ -123,10 +120,18 @@ record Routes(
     }
 
     private Set<String> services(Predicate<Route> selected) {
-        return Stream.concat(byPort.values().stream(), byHost.values().stream().flatMap(Site::routes))
+        return tcpRoutes()
                 .filter(selected)
                 .map(route -> route.service)
                 .collect(Collectors.toSet());
+    }
+
+    Set<Login> logins() {
+        return tcpRoutes().flatMap(route -> route.login.stream()).collect(Collectors.toSet());
+    }
+
+    private Stream<Route> tcpRoutes() {
+        return Stream.concat(byPort.values().stream(), byHost.values().stream().flatMap(Site::routes));
     }
 
     /** Returns the host names for which an app names a certificate. */
@@ -151,7 +156,7 @@ record Routes(
     }
 
     private void conflict(Route loser, String address, Route holder) {
-        conflicts.add("Cannot serve '%s' at '%s': '%s' uses that address. Change one of them."
+        warnings.add("Cannot serve '%s' at '%s': '%s' uses that address. Change one of them."
                 .formatted(loser.service, address, holder.service));
     }
 }

@@ -54,7 +54,7 @@ public final class ServiceProxy implements AutoCloseable {
         balancer = new Balancer(log.counts);
         var masters = clients.get();
         registration = new Registration(masters);
-        catalog = new Catalog<>(masters, "&addressLists=true", Service.class);
+        catalog = new Catalog<>(masters, "&addressLists=true&logins=true", Service.class);
 
         certificates = new HostCertificates(clients.get());
         challenges = new ChallengeFeed(clients.get());
@@ -74,7 +74,8 @@ public final class ServiceProxy implements AutoCloseable {
             throw e;
         }
         description = Registration.description(httpPort(), httpsPort(), config.groups(), config.servicePorts())
-                .put("addressLists", true);
+                .put("addressLists", true)
+                .put("logins", true);
     }
 
     /**
@@ -154,10 +155,10 @@ public final class ServiceProxy implements AutoCloseable {
     private void fetchRoutes() throws IOException {
         var busy = balancer.draining(config.timeouts().drain());
         if (catalog.poll(registration.report(busy, balancer.lingering()))) {
-            var known = routes.conflicts();
+            var known = routes.warnings();
             routes = Routes.of(catalog.services(), config);
-            routes.conflicts().stream()
-                    .filter(conflict -> !known.contains(conflict))
+            routes.warnings().stream()
+                    .filter(warning -> !known.contains(warning))
                     .forEach(LOG::warn);
         }
     }

@@ -2,6 +2,7 @@ package io.moorage.discovery.traefik;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.discovery.catalog.Service;
 import io.moorage.discovery.catalog.Service.HostRoute;
 import io.moorage.discovery.proxy.ChallengeFeed;
 import io.moorage.discovery.traefik.RouteTable.Target;
@@ -125,14 +126,19 @@ record DynamicConfig(
             balancer.put("passHostHeader", true);
         }
         if (port.sticky()) {
-            balancer.putObject("sticky").putObject("cookie").put("httpOnly", true);
+            balancer.putObject("sticky").putObject("cookie").put("httpOnly", true).put("sameSite", "lax");
         }
+        var canary = port.canary();
+        long canaries = canary.keys().size();
+        long others = port.backends().size() - canaries;
         for (var backend : port.backends()) {
             var server = balancer.withArrayProperty("servers")
                     .addObject()
-                    .put("url", (port.http2() ? "h2c://" : "http://") + address(backend));
-            if (backend.weight() != 1) {
-                server.put("weight", backend.weight());
+                    .put("url", (usesHttp2(port, backend) ? "h2c://" : "http://") + address(backend));
+            if (canaries > 0) {
+                server.put(
+                        "weight",
+                        canary.includes(backend) ? canary.percent() * others : (100 - canary.percent()) * canaries);
             }
         }
         var guards = new ArrayList<>(writeAllowList(http, name, port));
@@ -152,6 +158,11 @@ record DynamicConfig(
             guards.add(RETRY);
             router(http, name, TraefikProcess.entryPoint(target.servicePort()), "PathPrefix(`/`)", name, guards);
         }
+    }
+
+    /** For PreviousRelease: its masters give the protocol only for the port, and no release. */
+    static boolean usesHttp2(Service.Port port, Service.Backend backend) {
+        return backend.release().isEmpty() ? port.http2() : backend.http2();
     }
 
     /** Traefik's prefixes end anywhere, and ours only at the end of a segment. It prefers the longest rule. */
@@ -177,7 +188,8 @@ record DynamicConfig(
                 rule,
                 service,
                 secure && route.redirect() ? List.of(REDIRECT) : middlewares);
-        if (secure && route.redirect() && route.path().isEmpty()) {
+        // A challenge is not redirected, unless a password would then be asked for without encryption.
+        if (secure && route.redirect() && route.path().isEmpty() && !guards.contains(service + ":login")) {
             var challenges = rule + " && PathPrefix(`%s`)".formatted(ChallengeFeed.PREFIX);
             router(http, name + ":acme", TraefikProcess.HTTP, challenges, service, middlewares);
         }
@@ -198,7 +210,7 @@ record DynamicConfig(
         router(tcp, name, entryPoint, "HostSNI(`*`)", name, writeAllowList(tcp, name, port));
     }
 
-    private static List<String> writeAllowList(ObjectNode section, String name, PublishedService.Port port) {
+    private static List<String> writeAllowList(ObjectNode section, String name, Service.Port port) {
         if (port.allowed().isEmpty()) {
             return List.of();
         }
@@ -221,7 +233,7 @@ record DynamicConfig(
         return section.withObjectProperty(kind).putObject(name);
     }
 
-    private static String address(PublishedService.Backend backend) {
+    private static String address(Service.Backend backend) {
         return IngressSettings.authority(backend.host(), backend.port());
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.discovery.traefik;
 
+import io.moorage.discovery.catalog.Service;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Tells from Linux's {@code /proc} whether a process has a TCP connection to an instance, because Traefik counts no
  * requests by server. It reads the tables once, at the first question; see proc_net(5).
  */
-final class OpenConnections implements Predicate<PublishedService.Backend> {
+final class OpenConnections implements Predicate<Service.Backend> {
     private static final int LOCAL_COLUMN = 1;
     private static final int REMOTE_COLUMN = 2;
     private static final int INODE_COLUMN = 9;
@@ -34,7 +35,7 @@ final class OpenConnections implements Predicate<PublishedService.Backend> {
 
     /** If in doubt, the instance is in use: the drain timeout still ends the wait. Other systems have no tables. */
     @Override
-    public boolean test(PublishedService.Backend backend) {
+    public boolean test(Service.Backend backend) {
         try {
             if (peers == null) {
                 peers = Files.exists(process) ? read(REMOTE_COLUMN) : Set.of();

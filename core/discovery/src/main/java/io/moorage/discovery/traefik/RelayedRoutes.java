@@ -21,20 +21,17 @@ import java.util.stream.Stream;
 final class RelayedRoutes {
     private RelayedRoutes() {}
 
-    static RouteTable of(RouteTable table, List<PublishedService> services, QueueRelay relay) throws IOException {
+    static RouteTable of(RouteTable table, List<Service> services, QueueRelay relay) throws IOException {
         var scales = new HashMap<String, Scale>();
         services.forEach(service -> scales.put(service.id(), service.scale()));
         var relayed = new HashMap<QueueRelay.Name, QueueRelay.Target>();
         for (var target : table.targets()) {
             var scale = scales.getOrDefault(target.app(), Scale.NONE);
-            var backends = target.port().backends().stream()
-                    .map(backend -> new Service.Backend(backend.key(), backend.host(), backend.port()))
-                    .toList();
             for (boolean http : List.of(true, false)) {
                 var name = name(target, http);
                 if ((http ? target.servesHttp() : target.servesTcp())
                         && (scale.followsRequests() || (!http && isTcpToLoopback(target)) || relay.serves(name))) {
-                    relayed.put(name, new QueueRelay.Target(scale, backends));
+                    relayed.put(name, new QueueRelay.Target(scale, target.port()));
                 }
             }
         }
@@ -79,9 +76,9 @@ final class RelayedRoutes {
         return new QueueRelay.Name(target.app(), target.port().index(), http);
     }
 
-    private static PublishedService.Port through(Target target, boolean http, Map<QueueRelay.Name, Integer> ports) {
+    private static Service.Port through(Target target, boolean http, Map<QueueRelay.Name, Integer> ports) {
         var host = InetAddress.getLoopbackAddress().getHostAddress();
         int number = ports.getOrDefault(name(target, http), 0);
-        return target.port().withBackends(List.of(new PublishedService.Backend("relay-" + number, host, number, 1)));
+        return target.port().beforeRelay(new Service.Backend("relay-" + number, host, number));
     }
 }

@@ -1,8 +1,8 @@
 package io.moorage.discovery.traefik;
 
+import io.moorage.discovery.catalog.Service;
 import io.moorage.discovery.catalog.Service.HostRoute;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +25,7 @@ record RouteTable(List<Target> targets, Map<String, TlsClaim> tls) {
     private static final Pattern PATH = Pattern.compile("(/[\\w.~:@+=/-]*)?");
 
     /** One port, with the routes that it won. The service port is 0 unless it won that and the ingress opens it. */
-    record Target(String app, PublishedService.Port port, List<HostRoute> routes, int servicePort) {
+    record Target(String app, Service.Port port, List<HostRoute> routes, int servicePort) {
         boolean servesHttp() {
             return !routes.isEmpty() || port.http();
         }
@@ -37,23 +37,23 @@ record RouteTable(List<Target> targets, Map<String, TlsClaim> tls) {
 
     record TlsClaim(String app, String role, List<String> grantedHosts, boolean acme) {}
 
-    static RouteTable of(List<PublishedService> services, IngressSettings settings) {
+    static RouteTable of(List<Service> services, IngressSettings settings) {
         var targets = new ArrayList<Target>();
         var tls = new HashMap<String, TlsClaim>();
         var taken = new HashSet<String>();
         var freePorts = new HashSet<>(settings.servicePorts());
         for (var service : services) {
             for (var port : service.ports()) {
-                if (!settings.groups().isEmpty() && Collections.disjoint(settings.groups(), port.groups())) {
+                if (!port.isInGroups(settings.groups())) {
                     continue;
                 }
                 var routes = new ArrayList<HostRoute>();
                 for (var route :
-                        port.routes().stream().filter(RouteTable::isSafe).toList()) {
+                        port.allRoutes().stream().filter(RouteTable::isSafe).toList()) {
                     if (taken.add(route.host() + route.path())) {
                         routes.add(route);
                     }
-                    if (port.acme() || !route.tlsSecret().isEmpty()) {
+                    if ((port.acme() && settings.hasAcme()) || !route.tlsSecret().isEmpty()) {
                         var claim = new TlsClaim(
                                 service.id(),
                                 service.role(),
@@ -62,7 +62,8 @@ record RouteTable(List<Target> targets, Map<String, TlsClaim> tls) {
                         tls.merge(route.host(), claim, (first, next) -> first.acme() && !next.acme() ? next : first);
                     }
                 }
-                int servicePort = freePorts.remove(port.servicePort()) ? port.servicePort() : 0;
+                int servicePort =
+                        port.opensServicePort() && freePorts.remove(port.servicePort()) ? port.servicePort() : 0;
                 if (servicePort != 0 || !routes.isEmpty()) {
                     targets.add(new Target(service.id(), port, routes, servicePort));
                 }

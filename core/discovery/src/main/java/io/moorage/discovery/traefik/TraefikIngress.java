@@ -5,6 +5,7 @@ import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.discovery.catalog.Poller;
 import io.moorage.discovery.catalog.Registration;
+import io.moorage.discovery.catalog.Service;
 import io.moorage.discovery.proxy.ChallengeFeed;
 import io.moorage.discovery.proxy.HostCertificates;
 import io.moorage.discovery.proxy.QueueRelay;
@@ -54,7 +55,7 @@ public final class TraefikIngress implements AutoCloseable {
     private final IngressSettings settings;
     private final Registration registration;
     private final ObjectNode ports;
-    private final Catalog<PublishedService> catalog;
+    private final Catalog<Service> catalog;
     private final HostCertificates secrets;
     private final ChallengeFeed challenges;
     private final Withdrawals withdrawals;
@@ -81,7 +82,7 @@ public final class TraefikIngress implements AutoCloseable {
                 settings.publicHttpsPort(),
                 settings.groups(),
                 Set.copyOf(settings.servicePorts())::contains);
-        catalog = new Catalog<>(masters, "&view=ingress", PublishedService.class);
+        catalog = new Catalog<>(masters, "&view=ingress", Service.class);
 
         secrets = new HostCertificates(clients.get());
         challenges = new ChallengeFeed(clients.get());
@@ -212,7 +213,7 @@ public final class TraefikIngress implements AutoCloseable {
         var next = new DynamicConfig(
                 routes,
                 certificates.served(),
-                settings.hasAcme() ? acme.ordering(Instant.now()) : Set.of(),
+                acme.ordering(Instant.now()),
                 settings.publicHttpsPort(),
                 new DynamicConfig.Automatic(automatic, open.challenges(), endpoint.url(), settings.takesChallenges()));
         if (!config.equals(Optional.of(next))) {
@@ -227,11 +228,8 @@ public final class TraefikIngress implements AutoCloseable {
     private ObjectNode description() {
         var json = ports.deepCopy()
                 .put("automaticCertificates", challenges.current().automatic());
-        var byApp = json.put("traefik", true).putObject("problems");
+        var byApp = json.put("traefik", true).put("ownAcme", settings.hasAcme()).putObject("problems");
         var byHost = new TreeMap<>(acme.problems());
-        if (!settings.hasAcme()) {
-            byHost.replaceAll((host, problem) -> "The ingress has no ACME settings. Ask an operator to add them.");
-        }
         byHost.putAll(certificates.problems());
         record Problem(String app, int rank, String text) {}
         var counts = new HashMap<String, Integer>();

@@ -1,6 +1,6 @@
 package io.moorage.discovery.traefik;
 
-import io.moorage.discovery.traefik.PublishedService.Backend;
+import io.moorage.discovery.catalog.Service.Backend;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class Withdrawals {
         for (var target : routes.targets()) {
             for (var backend : target.port().backends()) {
                 var watched = next.computeIfAbsent(backend.key(), key -> new ArrayList<>());
-                if (!target.port().http2()) {
+                if (!DynamicConfig.usesHttp2(target.port(), backend)) {
                     watched.add(backend);
                 }
             }

@@ -2,7 +2,7 @@ package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Internal;
-import java.util.ArrayList;
+import io.moorage.api.discovery.RoutedWorkload;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,19 +11,21 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Finds the labels of marathon-lb that Moorage's proxy does not apply. */
+/** Finds the labels of marathon-lb that the proxies do not apply. */
 @Internal
 public record LoadBalancerLabels(Map<String, String> labels) {
     private static final Pattern LABEL = Pattern.compile("HAPROXY_(?:(\\d{1,9})_)?(.+)");
     private static final Set<String> APPLIED_TO_A_PORT =
-            Set.of("VHOST", "GROUP", "MODE", "ENABLED", "PATH", "HTTP_BACKEND_PROXYPASS_PATH", "REDIRECT_TO_HTTPS");
+            Set.of("VHOST", "GROUP", "MODE", "ENABLED", "PATH", "HTTP_BACKEND_PROXYPASS_PATH", "STICKY");
     private static final Pattern RESTRICTING_NAME = Pattern.compile("AUTH|USERLIST|NETWORK_ALLOWED|ALLOW_DENY");
     /** Other labels replace a part of HAProxy's configuration, in which these directives restrict access. */
     private static final Pattern RESTRICTING_TEXT = Pattern.compile(
             "(?:http|tcp)-request\\s+(?:\\w+\\s+)?(?:deny|auth|reject|tarpit|silent-drop)|verify\\s+required|\\b(?:reqi?deny|block\\s+(?:if|unless))\\b");
 
     private static final String ADDRESS_LIST = "HAPROXY_%s_BACKEND_NETWORK_ALLOWED_ACL";
+    private static final String LOGIN = "HAPROXY_%s_AUTH";
     private static final int NETWORKS_MAX = 100;
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final Pattern IPV4 = Pattern.compile("(%1$s\\.){3}%1$s(/(3[0-2]|[12]?\\d))?".formatted(OCTET));
@@ -43,15 +45,12 @@ public record LoadBalancerLabels(Map<String, String> labels) {
         return new LoadBalancerLabels(labels);
     }
 
-    /** Returns whether a label limits who may use the port. A proxy that cannot enforce that must not serve the port. */
-    public boolean restrict(int port) {
-        return labels.keySet().stream().anyMatch(name -> restrictedPort(name).equals(OptionalInt.of(port)));
-    }
-
-    /** Returns whether the port has a restriction other than a valid {@link #addressList}, so that the proxy does not serve it. */
-    public boolean unenforceable(int port) {
+    /** Returns a message for each label that limits who may use the port, but cannot be enforced. Such a port must get no traffic. */
+    public List<String> unenforceable(int port) {
         return labels.keySet().stream()
-                .anyMatch(name -> restrictedPort(name).equals(OptionalInt.of(port)) && !isEnforced(name, port));
+                .filter(name -> restrictedPort(name).equals(OptionalInt.of(port)))
+                .flatMap(name -> restrictionProblem(name, port).stream())
+                .toList();
     }
 
     /** Returns the addresses and networks of the clients that may use the port; empty for all. They are not validated. */
@@ -69,35 +68,40 @@ public record LoadBalancerLabels(Map<String, String> labels) {
                         .formatted(ADDRESS_LIST.formatted(port), NETWORKS_MAX));
     }
 
-    /** Returns a warning for each restriction that the proxy cannot enforce, and one that names the labels without effect. */
+    /** Returns a warning for each restriction that cannot be enforced, and one that names the labels without effect. */
     public List<String> warnings() {
-        var warnings = new ArrayList<String>();
-        var ignored = new ArrayList<String>();
-        for (var name : labels.keySet()) {
-            var restricted = restrictedPort(name);
-            if (restricted.isPresent()) {
-                int port = restricted.getAsInt();
-                if (name.equals(ADDRESS_LIST.formatted(port))) {
-                    addressListProblem(port)
-                            .map(problem -> "Moorage's proxy does not serve port %d. %s".formatted(port, problem))
-                            .ifPresent(warnings::add);
-                } else {
-                    warnings.add("Moorage's proxy does not serve port %d, because it cannot enforce the label %s."
-                            .formatted(port, name));
-                }
-            } else if (isIgnored(name)) {
-                ignored.add(name);
-            }
-        }
-        if (!ignored.isEmpty()) {
-            warnings.add("These labels have no effect on Moorage's proxy: %s.".formatted(String.join(", ", ignored)));
-        }
-        return warnings;
+        var closed = labels.keySet().stream()
+                .flatMapToInt(name -> restrictedPort(name).stream())
+                .distinct()
+                .boxed()
+                .flatMap(port ->
+                        unenforceable(port).stream().map(problem -> "Port %d gets no traffic. %s".formatted(port, problem)));
+        return Stream.concat(closed, withoutEffect().stream()).toList();
     }
 
-    private boolean isEnforced(String name, int port) {
-        return name.equals(ADDRESS_LIST.formatted(port))
-                && addressListProblem(port).isEmpty();
+    /** Returns a warning that names the labels without effect, if there are any. */
+    public Optional<String> withoutEffect() {
+        var ignored = labels.keySet().stream()
+                .filter(name -> restrictedPort(name).isEmpty() && isIgnored(name))
+                .toList();
+        return Optional.of("These labels have no effect on Moorage's proxy: %s.".formatted(String.join(", ", ignored)))
+                .filter(any -> !ignored.isEmpty());
+    }
+
+    private Optional<String> restrictionProblem(String name, int port) {
+        if (name.equals(ADDRESS_LIST.formatted(port))) {
+            return addressListProblem(port);
+        }
+        if (name.equals(LOGIN.formatted(port))) {
+            return RoutedWorkload.Settings.isValidLogin(
+                            labels.getOrDefault(name, "").strip())
+                    ? Optional.empty()
+                    : Optional.of(
+                            name
+                                    + " must be REALM:USER:HASH, with a hash from 'htpasswd -nB' (cost up to 10) or 'openssl passwd -apr1'.");
+        }
+        return Optional.of("Only HAProxy can enforce the label %s. Replace it with %s or %s."
+                .formatted(name, LOGIN.formatted(port), ADDRESS_LIST.formatted(port)));
     }
 
     /** Returns whether the text is an IP address or a network such as {@code 10.1.0.0/16}. */

@@ -45,7 +45,6 @@ final class AutomaticHosts {
     static boolean wants(CatalogEntry entry, Route route) {
         return route.tlsSecret().isEmpty()
                 && ISSUABLE.matcher(route.host()).matches()
-                && entry.routing().automaticCertificates()
-                && !entry.networking().exposure(route.port()).proxy().acme();
+                && entry.routing().automaticCertificates();
     }
 }

@@ -1,7 +1,5 @@
 package io.moorage.service.discovery;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.service.engine.HostRoutes.Route;
 import io.moorage.service.engine.ServiceState;
@@ -13,7 +11,7 @@ import io.moorage.service.model.Routing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * A workload of any kind as proxies, ingresses and certificates see it.
@@ -43,16 +41,9 @@ record CatalogEntry(
      * @param key identifies the instance in the proxies' reports
      * @param release its configuration version; empty for a kind without versions
      * @param http2 whether it expects HTTP/2, which an update may change together with the program
+     * @param canary whether it belongs to an update that has not been promoted
      */
-    record Backend(String key, String host, int port, String release, boolean http2, long weight) {
-        ObjectNode addTo(ArrayNode json) {
-            var written = json.addObject().put("key", key).put("host", host).put("port", port);
-            if (!release.isEmpty()) {
-                written.put("release", release);
-            }
-            return http2 ? written.put("http2", true) : written;
-        }
-    }
+    record Backend(String key, String host, int port, String release, boolean http2, boolean canary) {}
 
     static CatalogEntry of(ServiceState state, App app) {
         return of(state, app, () -> InstanceAddress.of(state, app, Instance::serves));
@@ -71,6 +62,11 @@ record CatalogEntry(
                 () -> backends(state, app, serving.get()));
     }
 
+    /** Returns the indexes of the TCP and UDP ports that proxies serve. */
+    IntStream ports() {
+        return IntStream.concat(networking.served(), networking.servedOverUdp());
+    }
+
     List<Route> routes(int port) {
         return routes.stream().filter(route -> route.port() == port).toList();
     }
@@ -83,39 +79,27 @@ record CatalogEntry(
         var instances = serving.isEmpty() && app.definition().replacesUnreachableAtOnce()
                 ? InstanceAddress.of(state, app, Instance::workedUntilUnreachable)
                 : serving;
-        var weights = weights(state, app, instances);
+        boolean unpromoted =
+                state.stepOf(app.id()).filter(Deployment.Step::canary).isPresent();
         var ports = app.definition().networking().ports();
         return index -> {
             var backends = new ArrayList<Backend>();
             for (var address : instances) {
+                // An instance outlasts a change of only the proxy's settings.
+                boolean current = app.matches(address.instance());
                 address.serving(ports.get(index), index)
                         .ifPresent(endpoint -> backends.add(new Backend(
                                 InstanceAddress.key(address.instance()),
                                 endpoint.host(),
                                 endpoint.number(),
                                 address.instance().configVersion().toString(),
-                                endpoint.port().exposure().proxy().http2(),
-                                weights.applyAsLong(address))));
+                                (current ? ports.get(index) : endpoint.port())
+                                        .exposure()
+                                        .proxy()
+                                        .http2(),
+                                unpromoted && current)));
             }
             return backends;
         };
-    }
-
-    /** Gives the canaries together their share, until they are promoted. */
-    private static ToLongFunction<InstanceAddress> weights(
-            ServiceState state, App app, List<InstanceAddress> instances) {
-        var percent = app.definition().routing().canaryPercent();
-        if (percent.isEmpty()
-                || state.stepOf(app.id()).filter(Deployment.Step::canary).isEmpty()) {
-            return address -> 1;
-        }
-        long canaries = instances.stream()
-                .filter(address -> app.matches(address.instance()))
-                .count();
-        long others = instances.size() - canaries;
-        if (canaries == 0 || others == 0) {
-            return address -> 1;
-        }
-        return address -> app.matches(address.instance()) ? percent.get() * others : (100 - percent.get()) * canaries;
     }
 }

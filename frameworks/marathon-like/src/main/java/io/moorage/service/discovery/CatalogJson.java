@@ -12,12 +12,10 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.EntryPort;
-import io.moorage.service.model.Networking;
 import io.moorage.workload.json.JsonText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Writes the entries of the catalog. */
 final class CatalogJson {
@@ -28,8 +26,8 @@ final class CatalogJson {
 
     /** Also writes the addresses that agents get. */
     static ObjectNode writeAlone(
-            ServiceState state, App app, Requester caller, List<Proxies.Frontend> frontends, boolean addressLists) {
-        var json = write(state, app, addressLists);
+            ServiceState state, App app, Requester caller, List<Proxies.Frontend> frontends, CatalogReader reader) {
+        var json = write(state, app, reader, caller);
         var entry = CatalogEntry.of(state, app);
         writePublished(
                 json.putObject("published"),
@@ -43,10 +41,11 @@ final class CatalogJson {
         if (entry.routes().stream().anyMatch(route -> AutomaticHosts.wants(entry, route))) {
             json.put("automaticHosts", true);
         }
-        var ingress = new IngressJson(entry, caller);
-        ingress.urls(frontends).forEach(url -> json.withArrayProperty("urls").add(url));
-        ingress.openPorts(frontends).forEach(json.putArray("openPorts")::add);
-        ingress.warnings(frontends, app.definition().requestScale().isPresent())
+        var addresses = new PublicAddresses(entry, frontends, caller);
+        addresses.urls().forEach(url -> json.withArrayProperty("urls").add(url));
+        addresses.openPorts().forEach(json.putArray("openPorts")::add);
+        addresses
+                .warnings()
                 .forEach(warning -> json.withArrayProperty("labelWarnings").add(warning));
         app.definition()
                 .routing()
@@ -90,24 +89,6 @@ final class CatalogJson {
                 .forEach(uses::add);
     }
 
-    /** Only whole host names are in {@code hosts}, so that a proxy without path routing sends a port no other paths. */
-    private static void writeHosts(ObjectNode json, List<HostRoutes.Route> routes) {
-        var hosts = json.putArray("hosts");
-        routes.stream().filter(route -> route.path().isEmpty()).forEach(route -> hosts.add(route.host()));
-        if (!routes.stream().allMatch(HostRoutes.Route::plain)) {
-            writeRoutes(json.putArray("routes"), routes);
-        }
-    }
-
-    static void writeRoutes(ArrayNode written, List<HostRoutes.Route> routes) {
-        routes.forEach(route -> written.addObject()
-                .put("host", route.host())
-                .put("path", route.path())
-                .put("strip", route.strip())
-                .put("tlsSecret", route.tlsSecret())
-                .put("redirect", route.redirect()));
-    }
-
     private static void writePublished(ObjectNode json, App app, ServiceAddresses service, Requester caller) {
         ServiceHostName.of(service.name()).ifPresent(name -> json.put("hostName", name));
         var roles = json.putArray("visibleTo");
@@ -145,44 +126,25 @@ final class CatalogJson {
     }
 
     /** Writes an app's entry with the instances that DNS publishes. */
-    static ObjectNode write(ServiceState state, App app, boolean addressLists) {
+    static ObjectNode write(ServiceState state, App app, CatalogReader reader, Requester caller) {
         var instances = InstanceAddress.of(state, app, Instance::serves);
         var entry = CatalogEntry.of(state, app, () -> instances);
-        var json = write(entry, app.id().taskName(), app.createdAt().toEpochMilli(), addressLists);
+        var json = write(entry, app.id().taskName(), app.createdAt().toEpochMilli(), reader, caller);
         instances.forEach(address -> writeTask(json.withArrayProperty("tasks").addObject(), address));
         return json;
     }
 
     /** Writes a workload of another kind. It has no names in the catalog's DNS zone, and as the newest entry it takes none from an app. */
-    static ObjectNode write(CatalogEntry entry, boolean addressLists) {
-        return write(entry, entry.workload(), Long.MAX_VALUE, addressLists).put("hiddenFromDns", true);
+    static ObjectNode write(CatalogEntry entry, CatalogReader reader, Requester caller) {
+        return write(entry, entry.workload(), Long.MAX_VALUE, reader, caller).put("hiddenFromDns", true);
     }
 
-    /** Writes an entry. Only a reader that enforces {@code addressLists} gets the ports that have one. */
-    private static ObjectNode write(CatalogEntry entry, String name, long createdAt, boolean addressLists) {
+    private static ObjectNode write(
+            CatalogEntry entry, String name, long createdAt, CatalogReader reader, Requester caller) {
         var json = JsonText.object().put("id", entry.id()).put("name", name).put("createdAt", createdAt);
-        var ports = json.putArray("ports");
-        var networking = entry.networking();
-        var backends = entry.backends().get();
-        var served = IntStream.concat(networking.served(), networking.servedOverUdp());
-        served.filter(index -> networking.exposure(index).isEnforcedByProxy(addressLists))
-                .forEach(index -> {
-                    var port = (networking.ports().get(index).isServed() ? ports : json.withArrayProperty("udpPorts"))
-                            .addObject();
-                    writePort(port, networking, index, backends.ofPort(index));
-                    writeHosts(port, entry.routes(index));
-                });
+        new PortJson(entry, reader, caller).write(json);
         json.putArray("tasks");
         return json;
-    }
-
-    private static void writePort(ObjectNode json, Networking networking, int index, List<CatalogEntry.Backend> found) {
-        var proxy = networking.exposure(index).proxy();
-        json.put("servicePort", networking.proxyPort(index)).put("http", proxy.http());
-        proxy.groups().forEach(json.putArray("groups")::add);
-        var backends = json.putArray("backends");
-        found.forEach(backend -> backend.addTo(backends));
-        proxy.allow().forEach(network -> json.withArrayProperty("allowed").add(network));
     }
 
     private static void writeTask(ObjectNode json, InstanceAddress address) {

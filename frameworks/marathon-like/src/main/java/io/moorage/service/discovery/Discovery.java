@@ -117,7 +117,7 @@ public final class Discovery {
         }
         return AppId.parse(String.join("/", call.rest()))
                 .flatMap(id -> switch (call.resource()) {
-                    case "apps" -> view.app(id).map(app -> describe(turn, app, enforcesAddressLists(call)));
+                    case "apps" -> view.app(id).map(app -> describe(turn, app, CatalogReader.of(call)));
                     case "similar" -> Optional.of(similar(turn, id));
                     default -> Optional.<ObjectNode>empty();
                 })
@@ -135,10 +135,14 @@ public final class Discovery {
     }
 
     /** Returns the addresses and routes of one app or pod. */
-    public ObjectNode describe(Turn turn, App app, boolean addressLists) {
+    public ObjectNode describe(Turn turn, App app) {
+        return describe(turn, app, CatalogReader.PROXY);
+    }
+
+    private ObjectNode describe(Turn turn, App app, CatalogReader reader) {
         var frontends = proxies.frontends(app.definition().roles().role());
         return DnsVisibility.mark(
-                CatalogJson.writeAlone(engine.state(), app, turn.caller(), frontends, addressLists),
+                CatalogJson.writeAlone(engine.state(), app, turn.caller(), frontends, reader),
                 app,
                 turn.caller().policy());
     }
@@ -280,7 +284,6 @@ public final class Discovery {
         if (epoch.isEmpty()) {
             epoch = turn.entropy().uuid();
         }
-        boolean ingress = call.parameter("view").equals(Optional.of("ingress"));
         // The catalog depends on the launch policy, so it starts again when the policy changes.
         var series = epoch + "-" + turn.caller().policy().hashCode();
         var cursor = CURSOR.matcher(call.parameter("cursor").orElse(""));
@@ -292,15 +295,12 @@ public final class Discovery {
             replanHeld();
         }
         var view = engine.view(turn);
-        boolean addressLists = enforcesAddressLists(call);
+        var reader = CatalogReader.of(call);
         Function<Revisions.Key, Optional<ObjectNode>> writer = key -> key.app().isPresent()
-                ? key.app().flatMap(view::app).map(app -> write(turn, app, ingress, addressLists))
+                ? key.app().flatMap(view::app).map(app -> write(turn, app, reader))
                 : published
                         .find(key.id(), turn.caller())
-                        .map(held -> held.addQueue(
-                                ingress
-                                        ? new IngressJson(held.entry(), turn.caller()).write()
-                                        : CatalogJson.write(held.entry(), addressLists)));
+                        .map(held -> held.addQueue(CatalogJson.write(held.entry(), reader, turn.caller())));
         return Answer.json(
                 200,
                 page(turn, series, known, writer)
@@ -312,13 +312,11 @@ public final class Discovery {
         return Set.copyOf(List.of(call.parameter(name).orElse("").split(",", -1)));
     }
 
-    private ObjectNode write(Turn turn, App app, boolean ingress, boolean addressLists) {
-        var json = ingress
-                ? new IngressJson(CatalogEntry.of(engine.state(), app), turn.caller()).write()
-                : DnsVisibility.mark(
-                        CatalogJson.write(engine.state(), app, addressLists),
-                        app,
-                        turn.caller().policy());
+    private ObjectNode write(Turn turn, App app, CatalogReader reader) {
+        var json = DnsVisibility.mark(
+                CatalogJson.write(engine.state(), app, reader, turn.caller()),
+                app,
+                turn.caller().policy());
         return scaler.addTo(json, app, turn.now());
     }
 
@@ -354,10 +352,6 @@ public final class Discovery {
                 .or(() -> published.find(key.id(), caller).map(held ->
                         (int) held.addresses().count()))
                 .orElse(0);
-    }
-
-    private static boolean enforcesAddressLists(Call call) {
-        return call.flag("addressLists", false);
     }
 
     private void replanHeld() {

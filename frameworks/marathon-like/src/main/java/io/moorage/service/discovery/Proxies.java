@@ -48,14 +48,15 @@ final class Proxies {
     /**
      * Where a proxy listens, as it last reported. Not stored, so a proxy reports it again to a new leader.
      *
+     * @param ownAcme whether it orders certificates itself
      * @param httpsPort 0 for none
      * @param groups empty for all
      * @param problems messages by app ID
      * @param servicePorts the service ports that it opens, as pairs of first and last; missing if it did not report them
      */
     record Frontend(
-            boolean traefik,
-            boolean addressLists,
+            CatalogReader reader,
+            boolean ownAcme,
             boolean automaticCertificates,
             boolean reportsLoad,
             boolean reportsTraffic,
@@ -65,9 +66,15 @@ final class Proxies {
             JsonNode problems,
             JsonNode servicePorts) {
         static Frontend read(JsonNode json) {
+            boolean traefik = json.path("traefik").asBoolean();
             return new Frontend(
-                    json.path("traefik").asBoolean(),
-                    json.path("addressLists").asBoolean(),
+                    traefik
+                            ? CatalogReader.TRAEFIK
+                            : new CatalogReader(
+                                    json.path("addressLists").asBoolean(),
+                                    json.path("logins").asBoolean(),
+                                    false),
+                    json.path("ownAcme").asBoolean(traefik),
                     json.path("automaticCertificates").asBoolean(),
                     json.path("reportsLoad").asBoolean(),
                     json.path("reportsTraffic").asBoolean(),

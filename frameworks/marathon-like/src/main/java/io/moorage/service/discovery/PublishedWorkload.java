@@ -11,9 +11,11 @@ import io.moorage.service.model.Exposure;
 import io.moorage.service.model.Networking;
 import io.moorage.service.model.Routing;
 import io.moorage.workload.spec.NetworkSpec;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -60,14 +62,7 @@ record PublishedWorkload(RoutesPublished.Entry published, List<String> granted) 
     CatalogEntry entry() {
         var workload = workload();
         var networking = networking();
-        var routing = new Routing(
-                true,
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                networking.proxyWarnings(),
-                List.of());
+        var routing = new Routing(true, true, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
         return new CatalogEntry(
                 catalogId(workload.name()),
                 workload.kind(),
@@ -78,13 +73,20 @@ record PublishedWorkload(RoutesPublished.Entry published, List<String> granted) 
                 claims().stream().map(Claim::route).toList(),
                 () -> index -> workload.ports().get(index).addresses().stream()
                         .map(address -> new CatalogEntry.Backend(
-                                Integer.toHexString(address.hashCode()),
+                                instanceKey(address),
                                 address.host(),
                                 address.port(),
                                 "",
                                 networking.exposure(index).proxy().http2(),
-                                1))
+                                false))
                         .toList());
+    }
+
+    /** Clients get it in a cookie. They do not know the framework's ID, so they cannot find the address by trying all. */
+    private String instanceKey(Address address) {
+        var text = String.join(" ", published.publisher().value(), address.host(), Integer.toString(address.port()));
+        return Integer.toHexString(
+                UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).hashCode());
     }
 
     /** Adds what proxies need for holding its requests to its entry. */

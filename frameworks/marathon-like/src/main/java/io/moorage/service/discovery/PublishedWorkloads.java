@@ -166,12 +166,11 @@ final class PublishedWorkloads implements EngineListener {
 
     private RouteStatus status(String name) {
         var entry = table.get(name).orElseThrow().entry();
-        var frontends = proxies.frontends(entry.role());
-        var ingress = new IngressJson(entry, Requester.UNRESTRICTED);
+        var addresses = new PublicAddresses(entry, proxies.frontends(entry.role()), Requester.UNRESTRICTED);
         var problems = new ArrayList<>(waiting.getOrDefault(name, List.of()));
-        problems.addAll(ingress.warnings(frontends, false));
+        problems.addAll(addresses.warnings());
         return new RouteStatus(
-                name, ingress.urls(frontends), problems, used.contains(name), proxies.allReportLoad(entry.role()));
+                name, addresses.urls(), problems, used.contains(name), proxies.allReportLoad(entry.role()));
     }
 
     private void put(RoutesPublished.Entry published) {

@@ -43,8 +43,8 @@ final class PortReader {
     }
 
     /** Returns the settings for all ports that were read. */
-    Routing routing() {
-        return labelReader.routing(true, networking().proxyWarnings());
+    Routing routing(Optional<Integer> canaryPercent) {
+        return labelReader.routing(true, canaryPercent);
     }
 
     /** Adds the ports of a task, of which the one in {@code port} gets the given name. Returns their indices. */
@@ -134,7 +134,7 @@ final class PortReader {
         if (!routed && (proxy.acme() || given.has("certificate"))) {
             given.invalid("", "A certificate needs 'routes'.");
         }
-        if (!proxy.login().isEmpty() && published && !proxy.http()) {
+        if (published && proxy.hasLoginWithoutHttp()) {
             given.invalid("login", "%s", RouteFields.LOGIN_PROBLEM);
         }
         return proxy;

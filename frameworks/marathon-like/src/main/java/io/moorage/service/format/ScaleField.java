@@ -81,10 +81,10 @@ final class ScaleField {
         }
         if (ports.stream()
                 .map(Networking.Port::exposure)
-                .anyMatch(own -> own.proxy().http2() || own.proxy().sticky())) {
+                .anyMatch(own -> own.proxy().http2())) {
             service.invalid(
                     "scale",
-                    "Cannot follow requests with 'proxy.http2' or 'proxy.sticky', which bypass the queue. Use 'cpus' as the target.");
+                    "Cannot follow requests with 'proxy.http2', which bypasses the queue. Use 'cpus' as the target.");
         }
         if (app.resident() && app.canSleep()) {
             service.invalid(

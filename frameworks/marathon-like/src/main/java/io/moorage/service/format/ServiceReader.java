@@ -56,12 +56,14 @@ public final class ServiceReader {
     private final Values service;
     private final AppId id;
     private final SortedMap<String, String> labels;
+    private final Optional<Integer> canaryPercent;
     private final Volumes volumes = new Volumes();
 
     private ServiceReader(Values service, AppId id) {
         this.service = service;
         this.id = id;
-        labels = service.textByName("labels");
+        labels = new TreeMap<>(service.textByName("labels"));
+        canaryPercent = service.object("update").flatMap(update -> CanaryShare.read(update, labels));
     }
 
     /** Returns the service, or empty if an error was reported. It adds the names of volumes to the definition. */
@@ -355,7 +357,7 @@ public final class ServiceReader {
                         ? Optional.empty()
                         : Optional.of(service.is("onVolumeLoss", "replace") ? "replace" : "hold"),
                 service.flag("preferRegion"),
-                ports.routing(),
+                ports.routing(canaryPercent),
                 Behavior.standard(
                         AddressVariables.ofApp(
                                 labels, hasHostVariable(ports.networking()), AddressVariables.Port.LISTENING),

@@ -154,6 +154,7 @@ public final class ServiceWriter {
         }
         var labels = new TreeMap<>(app.labels());
         labels.keySet().removeIf(ProxyLabelWriter::hasField);
+        CanaryShare.write(json, app, labels);
         if (isImported(app) && app.networking().mode() != NetworkSpec.Mode.HOST) {
             labels.putIfAbsent(AddressVariables.LABEL, "true");
         }

@@ -80,7 +80,7 @@ record ServicePage(ServiceEngine engine, App app, Instant now) {
         ProgressJson.explain(progress, engine, app, now);
         var page = new Page(summary())
                 .addresses(
-                        "/v2/discovery/apps%s?addressLists=true".formatted(app.id()),
+                        "/v2/discovery/apps%s?addressLists=true&logins=true".formatted(app.id()),
                         app.id().taskName().replace('.', '-') + ".marathon.mesos");
         addControls(page);
         addProblems(page, explanation, progress);

@@ -49,6 +49,11 @@ public record Exposure(int number, List<Route> routes, Optional<Integer> publish
             groups = List.copyOf(groups);
         }
 
+        /** Returns whether the published port must stay closed, because nobody could ask its clients for the password. */
+        public boolean hasLoginWithoutHttp() {
+            return !login.isEmpty() && !http;
+        }
+
         /** Returns the settings of a port that has none. */
         public static Proxy plain(boolean http) {
             return of(RoutedWorkload.Settings.DEFAULT, false, http, Traefik.ALWAYS);
@@ -82,8 +87,7 @@ public record Exposure(int number, List<Route> routes, Optional<Integer> publish
     /**
      * The imported settings of a port that cannot be applied.
      *
-     * @param unenforceable whether one of them restricts access, so that no proxy may serve the port
-     * @param messages if there are any, Traefik sends the port no traffic
+     * @param unenforceable whether one of them restricts access, so that the port must get no traffic
      */
     public record Problems(boolean unenforceable, List<String> messages) {
         public static final Problems NONE = new Problems(false, List.of());
@@ -95,15 +99,6 @@ public record Exposure(int number, List<Route> routes, Optional<Integer> publish
 
     public boolean isServed() {
         return published.isPresent() || !routes.isEmpty();
-    }
-
-    /**
-     * Returns whether Moorage's own proxy enforces every restriction of the port. Otherwise, it must not serve the port.
-     *
-     * @param addressLists whether that proxy enforces {@link Proxy#allow}
-     */
-    public boolean isEnforcedByProxy(boolean addressLists) {
-        return !problems.unenforceable && proxy.login.isEmpty() && (addressLists || proxy.allow.isEmpty());
     }
 
     public List<String> hosts() {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -95,33 +94,6 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
 
     public Exposure exposure(int index) {
         return ports.get(index).exposure();
-    }
-
-    /** Returns a warning for the settings that only Traefik applies. */
-    public List<String> proxyWarnings() {
-        var warnings = new ArrayList<String>();
-        var needTraefik = new TreeSet<String>();
-        for (int i = 0; i < ports.size(); i++) {
-            var proxy = ports.get(i).exposure().proxy();
-            if (!proxy.login().isEmpty()) {
-                warnings.add("Moorage's proxy does not serve port %d, because it cannot enforce 'proxy.login'."
-                        .formatted(i));
-            }
-            if (proxy.acme()) {
-                needTraefik.add("proxy.acme");
-            }
-            if (proxy.http2()) {
-                needTraefik.add("proxy.http2");
-            }
-            if (proxy.sticky()) {
-                needTraefik.add("proxy.sticky");
-            }
-        }
-        if (!needTraefik.isEmpty()) {
-            warnings.add("These fields need Traefik, but no 'moor ingress' serves the service: %s."
-                    .formatted(String.join(", ", needTraefik)));
-        }
-        return warnings;
     }
 
     /** Returns the indexes of the TCP ports that the proxies serve. */

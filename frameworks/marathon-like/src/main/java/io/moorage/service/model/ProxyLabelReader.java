@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,6 +18,9 @@ import java.util.stream.Stream;
  * reported in the model instead of being rejected. An index is that of a port.
  */
 public final class ProxyLabelReader {
+    /** The form of {@code update.canaryPercent} in the labels. */
+    public static final String CANARY_PERCENT = "MOORAGE_CANARY_PERCENT";
+
     /** The label that makes invalid paths and conflicts errors, and turns on the paths of an app from before release 0.3. */
     private static final String PATH_ROUTING = "MOORAGE_PATH_ROUTING";
 
@@ -26,10 +28,6 @@ public final class ProxyLabelReader {
     private static final String PATH = "PATH";
     private static final String STRIPPED_PATH = "HTTP_BACKEND_PROXYPASS_PATH";
     private static final String AUTO_HTTPS = "MOORAGE_AUTO_HTTPS";
-    private static final String CANARY_PERCENT = "MOORAGE_CANARY_PERCENT";
-    private static final Pattern ONLY_TRAEFIK = Pattern.compile("MOORAGE_(\\d+_(PROTOCOL|ACME)|CANARY_PERCENT)");
-    private static final Pattern APPLIED_BY_TRAEFIK =
-            Pattern.compile("HAPROXY_(0|[1-9]\\d*)_(AUTH|BACKEND_NETWORK_ALLOWED_ACL|STICKY)");
 
     /** That of most ports, which share it. */
     private static final Exposure UNLABELED = new Exposure(
@@ -42,7 +40,6 @@ public final class ProxyLabelReader {
     private final Map<String, String> labels = new TreeMap<>();
     private final Networking networking;
     private final LoadBalancerLabels all;
-    private final LoadBalancerLabels beyondTraefik;
     private final Optional<String> pathProblem;
 
     public ProxyLabelReader(Map<String, String> labels, Networking networking) {
@@ -50,9 +47,6 @@ public final class ProxyLabelReader {
         this.labels.keySet().removeIf(name -> !name.startsWith("HAPROXY_") && !name.startsWith("MOORAGE_"));
         this.networking = networking;
         all = new LoadBalancerLabels(this.labels);
-        var rest = new TreeMap<>(this.labels);
-        rest.keySet().removeIf(APPLIED_BY_TRAEFIK.asMatchPredicate());
-        beyondTraefik = new LoadBalancerLabels(rest);
         pathProblem = pathProblem();
     }
 
@@ -65,29 +59,21 @@ public final class ProxyLabelReader {
 
     /** Returns the settings for all ports of Marathon's syntax. */
     Routing routing() {
-        return routing("true".equalsIgnoreCase(labels.get(PATH_ROUTING)), List.of());
+        return routing("true".equalsIgnoreCase(labels.get(PATH_ROUTING)), canaryPercent(labels));
     }
 
-    /**
-     * Returns the settings for all ports.
-     *
-     * @param warnings those about fields that Moorage's own proxy does not apply
-     */
-    public Routing routing(boolean exclusive, List<String> warnings) {
-        var percent = Optional.of(value(CANARY_PERCENT))
+    /** Returns the canaries' share, if the labels have a valid one. */
+    public static Optional<Integer> canaryPercent(Map<String, String> labels) {
+        return Optional.of(labels.getOrDefault(CANARY_PERCENT, "").strip())
                 .filter(text -> text.matches("[1-9]\\d?"))
                 .map(Integer::valueOf);
-        var inProxy = new ArrayList<>(warnings);
-        inProxy.addAll(all.warnings());
-        var needTraefik =
-                labels.keySet().stream().filter(ONLY_TRAEFIK.asMatchPredicate()).toList();
-        if (!needTraefik.isEmpty()) {
-            inProxy.add("These labels need Traefik, but no 'moor ingress' serves the app: %s."
-                    .formatted(String.join(", ", needTraefik)));
-        }
-        var inTraefik = new ArrayList<>(beyondTraefik.warnings());
-        if (labels.containsKey(CANARY_PERCENT) && percent.isEmpty()) {
-            inTraefik.add(CANARY_PERCENT + " has no effect. Use a whole number from 1 to 99.");
+    }
+
+    /** Returns the settings for all ports. */
+    public Routing routing(boolean exclusive, Optional<Integer> percent) {
+        var warnings = new ArrayList<>(all.withoutEffect().stream().toList());
+        if (labels.containsKey(CANARY_PERCENT) && canaryPercent(labels).isEmpty()) {
+            warnings.add(CANARY_PERCENT + " has no effect. Use a whole number from 1 to 99.");
         }
         return new Routing(
                 exclusive,
@@ -95,8 +81,7 @@ public final class ProxyLabelReader {
                 percent,
                 pathProblem,
                 pathProblem.filter(any -> exclusive).or(this::certificateProblem),
-                inProxy,
-                inTraefik);
+                warnings);
     }
 
     /** Returns the labels of a port that cannot be applied. */
@@ -105,19 +90,9 @@ public final class ProxyLabelReader {
         checkChoice(moorage(index, "PROTOCOL"), List.of("http", "h2c", "grpc"), messages);
         checkChoice(haproxy(index, "STICKY"), List.of("false", "true"), messages);
         checkChoice(moorage(index, "ACME"), List.of("false", "true"), messages);
-        int harmless = messages.size();
-        if (!value(haproxy(index, "AUTH")).equals(login(index))) {
-            messages.add(
-                    haproxy(index, "AUTH")
-                            + " must be REALM:USER:HASH, with a hash from 'htpasswd -nB' (cost up to 10) or 'openssl passwd -apr1'.");
-        }
-        all.addressListProblem(index).ifPresent(messages::add);
-        if (beyondTraefik.restrict(index)) {
-            messages.add(
-                    "Another label restricts access in a way that only HAProxy can enforce. Replace it with %s or %s."
-                            .formatted(haproxy(index, "AUTH"), haproxy(index, "BACKEND_NETWORK_ALLOWED_ACL")));
-        }
-        return new Exposure.Problems(messages.size() > harmless, messages);
+        var restrictions = all.unenforceable(index);
+        messages.addAll(restrictions);
+        return new Exposure.Problems(!restrictions.isEmpty(), messages);
     }
 
     private Exposure exposure(int index) {

@@ -11,8 +11,7 @@ import java.util.Optional;
  * @param canaryPercent the canaries' share of the requests
  * @param pathProblem why the routes have no paths, although the definition has some
  * @param error why the definition is rejected if it is submitted; a stored one keeps running
- * @param proxyWarnings the settings that Moorage's own proxy does not apply
- * @param traefikWarnings the settings that Traefik does not apply
+ * @param warnings about the labels that have no effect
  */
 public record Routing(
         boolean exclusive,
@@ -20,14 +19,12 @@ public record Routing(
         Optional<Integer> canaryPercent,
         Optional<String> pathProblem,
         Optional<String> error,
-        List<String> proxyWarnings,
-        List<String> traefikWarnings) {
+        List<String> warnings) {
 
     public static final Routing DEFAULT =
-            new Routing(false, true, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of());
+            new Routing(false, true, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
 
     public Routing {
-        proxyWarnings = List.copyOf(proxyWarnings);
-        traefikWarnings = List.copyOf(traefikWarnings);
+        warnings = List.copyOf(warnings);
     }
 }

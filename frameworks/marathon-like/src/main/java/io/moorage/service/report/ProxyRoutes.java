@@ -25,7 +25,10 @@ public final class ProxyRoutes {
             if (!addresses.isEmpty()) {
                 var allowed = String.join(" ", texts(port.path("allowed")));
                 field.accept(
-                        "proxy", String.join(", ", addresses) + (allowed.isEmpty() ? "" : "; only for " + allowed));
+                        "proxy",
+                        String.join(", ", addresses)
+                                + (allowed.isEmpty() ? "" : "; only for " + allowed)
+                                + (port.has("login") ? "; with a password" : ""));
             }
         }
         service.path("udpPorts").forEach(port -> field.accept("proxy", "UDP service port " + port.path("servicePort")));

@@ -25,14 +25,16 @@ public final class PortFields {
 
     private static final List<Field> PROXY = List.of(
             Field.text("certificate", "The name of the secret with the certificate and key for the routes."),
-            Field.flag("acme", "Whether Traefik orders certificates for the routes."),
+            Field.flag(
+                    "acme",
+                    "Whether the routes need certificates from an ACME service: the masters', or one that a Traefik has itself."),
             Field.flag("redirect", "Whether HTTP is redirected to HTTPS once the host name has a certificate.")
                     .byDefault(true),
             Field.text("allow", "The addresses or networks of the only clients that may connect.")
                     .list(100),
-            Field.text("login", "A password that Traefik requires, as REALM:USER:HASH."),
-            Field.flag("sticky", "Whether Traefik keeps a browser on one instance."),
-            Field.flag("http2", "Whether Traefik uses HTTP/2 to the instances, as gRPC needs."),
+            Field.text("login", "The password that clients must send, as REALM:USER:HASH from 'htpasswd -nB'."),
+            Field.flag("sticky", "Whether a cookie keeps a browser on one instance."),
+            Field.flag("http2", "Whether the proxies use HTTP/2 to the instances, as gRPC needs."),
             Field.choice(
                     "mode",
                     List.of("http", "tcp"),

@@ -145,6 +145,11 @@ final class ServiceFields {
                                     INSTANCES_MAX,
                                     "The new instances that run beside the old ones until 'moor promote'.")
                             .byDefault(0),
+                    Field.integer(
+                            "canaryPercent",
+                            1,
+                            99,
+                            "The canaries' share of the proxies' requests. If omitted, all instances get equal shares."),
                     Field.flag(
                             "autoPromote", "Whether the update continues by itself once all canaries are available."))
             .byDefault(Map.of())

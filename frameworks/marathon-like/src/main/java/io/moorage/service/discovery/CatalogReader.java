@@ -1,0 +1,71 @@
+package io.moorage.service.discovery;
+
+import io.moorage.api.discovery.RoutedWorkload;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.service.engine.HostRoutes.Route;
+import io.moorage.service.model.Networking;
+import io.moorage.workload.http.Call;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Selects the ports and routes that a client of the catalog gets. It never gets a port whose restriction it does not enforce.
+ *
+ * @param traefik whether it is {@code moor ingress}, which gets only the TCP ports that the user has made public
+ */
+record CatalogReader(boolean addressLists, boolean logins, boolean traefik) {
+    static final CatalogReader PROXY = new CatalogReader(true, true, false);
+    static final CatalogReader TRAEFIK = new CatalogReader(true, true, true);
+
+    static CatalogReader of(Call call) {
+        return call.parameter("view").equals(Optional.of("ingress"))
+                ? TRAEFIK
+                : new CatalogReader(call.flag("addressLists", false), call.flag("logins", false), false);
+    }
+
+    boolean gets(CatalogEntry entry, int index, Requester caller) {
+        var networking = entry.networking();
+        return enforces(networking, index)
+                && (!traefik
+                        || (networking.ports().get(index).isServed()
+                                && (servicePort(networking, index) != 0
+                                        || !routes(entry, index, caller).isEmpty())));
+    }
+
+    boolean enforces(Networking networking, int index) {
+        var exposure = networking.exposure(index);
+        return (addressLists || exposure.proxy().allow().isEmpty())
+                && (logins
+                        || (exposure.proxy().login().isEmpty()
+                                && !exposure.problems().unenforceable()));
+    }
+
+    /** Returns the port that it opens; 0 for none. */
+    int servicePort(Networking networking, int index) {
+        if (networking.exposure(index).proxy().hasLoginWithoutHttp()) {
+            return 0;
+        }
+        return traefik ? networking.traefikPort(index) : networking.proxyPort(index);
+    }
+
+    List<Route> routes(CatalogEntry entry, int index, Requester caller) {
+        return entry.routes(index).stream()
+                .filter(route -> problem(entry, route, caller).isEmpty())
+                .toList();
+    }
+
+    /** Returns why it does not get a route. Traefik would read a wildcard or a final dot as a match for other host names. */
+    Optional<String> problem(CatalogEntry entry, Route route, Requester caller) {
+        if (!traefik) {
+            return Optional.empty();
+        }
+        if (!RoutedWorkload.Route.isValidHost(route.host())) {
+            return Optional.of("Traefik does not serve '%.253s'. Use a host name without a wildcard, port or final dot."
+                    .formatted(route.host()));
+        }
+        return caller.rules(entry.role())
+                .filter(rules -> !rules.allowsProxyHost(route.host()))
+                .map(rules -> "Traefik does not serve '%s': the launch policy rule 'proxy_hosts' does not allow it."
+                        .formatted(route.host()));
+    }
+}
