@@ -101,7 +101,7 @@ class HostRoutesTest {
 
         var admin = host.get("/v2/discovery/apps/admin?addressLists=true");
         assertThat(admin.path("ports")).singleElement().asString().contains("open.test");
-        assertThat(admin.path("labelWarnings").toString()).contains("does not serve port 0", "HAPROXY_0_" + name);
+        assertThat(admin.path("labelWarnings").toString()).contains("Port 0 gets no traffic", "HAPROXY_0_" + name);
     }
 
     @Test

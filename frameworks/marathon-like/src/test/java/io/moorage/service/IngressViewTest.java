@@ -62,7 +62,6 @@ class IngressViewTest {
             HAPROXY_0_BACKEND_NETWORK_ALLOWED_ACL | 10.0.0.0/33
             HAPROXY_00_AUTH                       | realm:ann:{SHA}CEo1Ae3vaEXy8eQZjsOiuBz1xrw=
             HAPROXY_0_BACKEND_HEAD                | http-request deny
-            MOORAGE_0_PROTOCOL                    | quic
             """)
     void shouldCloseOnlyThePortWithAnInvalidLabelAndSayWhy(String label, String value) {
         deploy("'ports':[0,0],'labels':{'HAPROXY_0_VHOST':'a.test','HAPROXY_1_VHOST':'b.test','%s':'%s'}"
@@ -71,7 +70,29 @@ class IngressViewTest {
 
         assertThat(ports().findValues("backends")).map(JsonNode::size).containsExactly(0, 1);
         assertThat(ports().at("/0/routes")).hasSize(1);
-        assertThat(described().path("labelWarnings").toString()).contains("no traffic to port 0");
+        assertThat(host.get("/v2/discovery?addressLists=true&logins=true").findValues("backends"))
+                .map(JsonNode::size)
+                .containsExactly(0, 1);
+        assertThat(described().path("labelWarnings").toString()).contains("Port 0 gets no traffic");
+    }
+
+    @Test
+    void shouldServeAPortDespiteAnInvalidLabelThatRestrictsNothing() {
+        deploy("'ports':[0],'labels':{'HAPROXY_0_VHOST':'a.test','MOORAGE_0_PROTOCOL':'quic'}");
+
+        assertThat(ports().at("/0/backends")).hasSize(1);
+        assertThat(described().path("labelWarnings").toString()).contains("MOORAGE_0_PROTOCOL must be one of");
+    }
+
+    @Test
+    void shouldGiveThePreviousReleasesIngressEveryFieldThatItNeeds() {
+        deploy("'ports':[5432]");
+
+        var service = host.get("/v2/discovery?view=ingress").at("/services/0");
+        assertThat(service.fieldNames()).toIterable().contains("id", "role", "grantedHosts");
+        assertThat(service.at("/ports/0").fieldNames())
+                .toIterable()
+                .contains("login", "allowed", "groups", "routes", "backends");
     }
 
     @Test
@@ -80,7 +101,7 @@ class IngressViewTest {
         actAs("blue");
         host.request("PUT", "/v2/discovery/proxies/other", TRAEFIK);
         host.actAs(Requester.UNRESTRICTED);
-        assertThat(described().toString()).contains("need Traefik").doesNotContain("urls", "Late.");
+        assertThat(described().toString()).doesNotContain("urls", "Late.");
 
         host.request("PUT", "/v2/discovery/proxies/p", TRAEFIK);
         assertThat(described().toString()).contains("[\"https://a.test:8443\"]", "[\"Late.\"]");
@@ -159,7 +180,7 @@ class IngressViewTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MOORAGE_0_TLS_SECRET, tls", "MOORAGE_0_ACME, true", "MOORAGE_AUTO_HTTPS, false"})
+    @CsvSource({"MOORAGE_0_TLS_SECRET, tls", "MOORAGE_AUTO_HTTPS, false"})
     void shouldOrderNothingForANameOnWhichAnyRouteDecidesOtherwise(String label, String value) {
         deploy("'ports':[0],'labels':{'HAPROXY_0_VHOST':'a.test,b.test'}");
         host.request(

@@ -30,18 +30,6 @@ class OneBehaviorTest extends FormatScenario {
     }
 
     @Test
-    void shouldWarnOfAProxySettingUnderTheNameThatWasWritten() {
-        start("'command':'serve','port':80,'routes':['a.example.org'],'proxy':{'sticky':true}");
-        send("POST", "/v2/apps", "{'id':'/app','cmd':'serve','labels':{'HAPROXY_0_STICKY':'true'}}", 201);
-
-        assertThat(host.get("/v2/discovery/apps/web").get("labelWarnings").toString())
-                .contains("proxy.sticky")
-                .doesNotContain("HAPROXY_");
-        assertThat(host.get("/v2/discovery/apps/app").get("labelWarnings").toString())
-                .contains("HAPROXY_0_STICKY");
-    }
-
-    @Test
     void shouldKeepAnAddressListInAConversionThatLosesAnotherLabel() {
         var labels = "'HAPROXY_0_BACKEND_NETWORK_ALLOWED_ACL':'10.0.0.0/8','HAPROXY_0_STICKY':'maybe'";
         send("POST", "/v2/apps", "{'id':'/web','cmd':'serve','labels':{%s}}".formatted(labels), 201);

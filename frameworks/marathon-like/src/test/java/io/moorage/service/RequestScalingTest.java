@@ -342,7 +342,6 @@ class RequestScalingTest extends RequestScenario {
             'port':80,'scale':{'min':0,'max':2,'ignore':['healthz']} | paths without a query
             'scale':{'min':0,'max':2} | needs a TCP port
             'port':53,'protocol':'udp,tcp','scale':{'min':0,'max':2} | UDP is not counted
-            'port':80,'routes':['a.test'],'proxy':{'http2':true},'scale':{'min':0,'max':2} | bypass the queue
             """)
     void shouldRejectSettingsThatCannotWork(String fields, String message) {
         assertThat(run("'image':'a'," + fields, 422).toString()).contains(message);

@@ -116,7 +116,7 @@ public record Service(
                     index,
                     login,
                     false,
-                    false,
+                    http2,
                     acme,
                     Canary.NONE);
         }

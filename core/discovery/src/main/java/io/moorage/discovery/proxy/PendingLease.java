@@ -50,11 +50,6 @@ final class PendingLease implements Lease {
     }
 
     @Override
-    public void responded(int status) {
-        lease.ifPresent(own -> own.responded(status));
-    }
-
-    @Override
     public void addHeaders(HttpHeaders response) {
         lease.ifPresent(own -> own.addHeaders(response));
     }

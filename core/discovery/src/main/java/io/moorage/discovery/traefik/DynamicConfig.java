@@ -160,7 +160,7 @@ record DynamicConfig(
         }
     }
 
-    /** For PreviousRelease: its masters give the protocol only for the port, and no release. */
+    /** A relay has no release, and neither has an instance in the catalog of {@code PreviousRelease}. */
     static boolean usesHttp2(Service.Port port, Service.Backend backend) {
         return backend.release().isEmpty() ? port.http2() : backend.http2();
     }

@@ -105,6 +105,11 @@ final class ProxyFixture implements AutoCloseable {
         proxy.poll();
     }
 
+    /** Returns the instance whose connections {@link #accept} returns. */
+    Service.Backend backend() {
+        return new Service.Backend("one", "127.0.0.1", instance.getLocalPort());
+    }
+
     void offer(String host, String role, TestCertificate own) throws IOException, GeneralSecurityException {
         var base64 = Base64.getEncoder();
         var chain = List.of(base64.encodeToString(own.certificate().getEncoded()));

@@ -46,11 +46,23 @@ class RelayedRoutesTest {
         routes.close();
     }
 
-    private RouteTable publish(Scale scale, PublishedService.Backend... backends) throws IOException {
+    private RouteTable publish(Scale scale, Service.Backend... backends) throws IOException {
         var route = new Service.HostRoute("a.test", "", "", "", false);
-        var port = new PublishedService.Port(
-                0, 7000, false, false, false, false, "", List.of(), List.of(), List.of(route), List.of(backends));
-        var services = List.of(new PublishedService("/a", "a", List.of(), List.of(port), scale));
+        var port = new Service.Port(
+                7000,
+                false,
+                List.of(),
+                List.of(),
+                List.of(backends),
+                List.of(route),
+                List.of(),
+                0,
+                "",
+                true,
+                false,
+                false,
+                Service.Canary.NONE);
+        var services = List.of(new Service("/a", List.of(port), List.of(), 0, List.of(), scale, false));
         return RelayedRoutes.of(RouteTable.of(services, SETTINGS), services, relay);
     }
 
@@ -74,7 +86,7 @@ class RelayedRoutesTest {
             Await.until(
                     "the request waits", () -> masters.load().path("waiting").asInt() == 1);
 
-            assertThat(publish(SCALE, new PublishedService.Backend("one", "127.0.0.1", instance.getLocalPort(), 1)))
+            assertThat(publish(SCALE, new Service.Backend("one", "127.0.0.1", instance.getLocalPort())))
                     .isEqualTo(asleep);
 
             try (var accepted = instance.accept()) {
@@ -83,6 +95,13 @@ class RelayedRoutesTest {
                         .containsExactly("GET / HTTP/1.1", "Host: a.test", "X-Forwarded-For: 192.0.2.9");
                 publish(SCALE);
                 assertThat(relay.lingering()).containsExactly("one");
+
+                accepted.getOutputStream().write("HTTP/1.1 204 OK\r\n\r\n".getBytes(ISO_8859_1));
+                var response = new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1)).lines();
+                assertThat(response.takeWhile(line -> !line.isEmpty()))
+                        .as("only the relay knows the instance for a sticky cookie")
+                        .anyMatch(line -> line.contains("=one."));
+                assertThat(asleep.targets()).noneMatch(target -> target.port().sticky());
             }
         }
     }
@@ -100,7 +119,7 @@ class RelayedRoutesTest {
 
     @Test
     void shouldLeaveOrdinaryServicesToTraefik() throws IOException {
-        var backend = new PublishedService.Backend("one", "192.0.2.1", 80, 1);
+        var backend = new Service.Backend("one", "192.0.2.1", 80);
 
         assertThat(publish(Scale.NONE, backend).targets())
                 .singleElement()
@@ -112,7 +131,7 @@ class RelayedRoutesTest {
         try (var instance = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             // given
             instance.setSoTimeout(20_000);
-            var backend = new PublishedService.Backend("one", "localhost", instance.getLocalPort(), 1);
+            var backend = new Service.Backend("one", "localhost", instance.getLocalPort());
 
             // when
             var targets = publish(Scale.NONE, backend).targets();

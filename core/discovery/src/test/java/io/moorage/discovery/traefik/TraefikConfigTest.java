@@ -3,12 +3,16 @@ package io.moorage.discovery.traefik;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.FakeMasters;
 import io.moorage.discovery.catalog.Scale;
+import io.moorage.discovery.catalog.Service;
+import io.moorage.discovery.catalog.Service.Backend;
+import io.moorage.discovery.catalog.Service.Canary;
 import io.moorage.discovery.catalog.Service.HostRoute;
 import io.moorage.discovery.proxy.ChallengeFeed;
 import io.moorage.discovery.proxy.HostCertificates.Loaded;
-import io.moorage.discovery.traefik.PublishedService.Backend;
 import io.moorage.testing.TestCertificate;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -27,6 +31,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,8 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TraefikConfigTest {
     private static final InetSocketAddress ANY = InetSocketAddress.createUnresolved("127.0.0.1", 443);
     private static final IngressSettings SETTINGS =
-            new IngressSettings("traefik", Map.of(), ANY, ANY, Set.of(7000), Set.of(), Duration.ofSeconds(60), 80, 443);
-    private static final Backend ONE = new Backend("one", "127.0.0.1", 31_000, 1);
+            new IngressSettings("traefik", Map.of("TRAEFIK_CERTIFICATESRESOLVERS_ACME_ACME_EMAIL", "a@a.test"), ANY, ANY, Set.of(7000), Set.of(), Duration.ofSeconds(60), 80, 443);
+    private static final Backend ONE = new Backend("one", "127.0.0.1", 31_000);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
     /** The rule: whatever the IDs, host names and paths are, each app has its own names and a rule of one form. */
@@ -93,6 +98,41 @@ class TraefikConfigTest {
                 .containsExactly("http");
     }
 
+    @Test
+    void shouldWeighCanariesByTheirShare() {
+        var backends = Stream.of("a", "b", "c", "new")
+                .map(key -> new Backend(key, "127.0.0.1", 31_000))
+                .toArray(Backend[]::new);
+
+        assertThat(write(service("/a", route("a.test"), 0, "", new Canary(10, Set.of("new")), backends))
+                        .findValuesAsText("weight"))
+                .containsExactly("90", "90", "90", "30");
+    }
+
+    @Test
+    void shouldServeAPortWithALoginNeitherAsTcpNorPastItsRedirect() {
+        var route = new HostRoute("a.test", "", "", "", true);
+        var config = write(service("/a", route, 7000, "staff:ann:hash", Canary.NONE, ONE));
+
+        assertThat(config.has("tcp")).isFalse();
+        assertThat(config.at("/http/routers").valueStream())
+                .filteredOn(router -> router.path("middlewares").toString().contains("login"))
+                .singleElement()
+                .matches(router -> router.has("tls"));
+    }
+
+    @Test
+    void shouldReadTheCatalogOfThePreviousRelease() throws Exception {
+        var service = Catalog.read(new JsonMapper().readTree("""
+                {"id": "/a", "role": "red", "grantedHosts": [], "ports": [{"index": 1, "servicePort": 0, "http": true,
+                  "http2": true, "sticky": false, "acme": false, "login": "staff:ann:hash", "allowed": [], "groups": [],
+                  "routes": [{"host": "a.test", "path": "", "strip": "", "tlsSecret": "", "redirect": true}],
+                  "backends": [{"key": "one", "host": "127.0.0.1", "port": 31000, "weight": 1}]}]}
+                """), Service.class);
+
+        assertThat(write(service).toString()).contains("h2c://127.0.0.1:31000", "ann:hash", "Host(`a.test`)");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "A.Test.,a.test,false,1",
@@ -110,8 +150,8 @@ class TraefikConfigTest {
                 .sslProvider(SslProvider.JDK)
                 .build();
         var loaded = Map.of("a.test", new Loaded("/a", "1", List.of(own.certificate()), own.key(), context, false));
-        var first = new PublishedService(
-                "/a", "/a", List.of(grant), service("/a", route("a.test"), 0).ports(), Scale.NONE);
+        var ports = service("/a", route("a.test"), 0).ports();
+        var first = new Service("/a", ports, List.of(), 0, List.of(), Scale.NONE, false, "/a", List.of(grant));
 
         for (var routes : List.of(table(first), table(first, service("/b", route("b.test"), 0)))) {
             var certificates =
@@ -142,7 +182,7 @@ class TraefikConfigTest {
     void shouldSeeTheConnectionsOfAProcess() throws Exception {
         long pid = ProcessHandle.current().pid();
         try (var server = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
-            var backend = new Backend("one", "127.0.0.1", server.getLocalPort(), 1);
+            var backend = new Backend("one", "127.0.0.1", server.getLocalPort());
             try (var client = new Socket(backend.host(), backend.port())) {
                 assertThat(client.isConnected() && new OpenConnections(pid).test(backend))
                         .isTrue();
@@ -191,17 +231,34 @@ class TraefikConfigTest {
     }
 
     /** Each app has its own role, and asks for ACME. */
-    private static PublishedService service(String id, HostRoute route, int servicePort, Backend... backends) {
-        var port = new PublishedService.Port(
-                0, servicePort, false, false, false, true, "", List.of(), List.of(), List.of(route), List.of(backends));
-        return new PublishedService(id, id, List.of(), List.of(port), Scale.NONE);
+    private static Service service(String id, HostRoute route, int servicePort, Backend... backends) {
+        return service(id, route, servicePort, "", Canary.NONE, backends);
     }
 
-    private static RouteTable table(PublishedService... services) {
+    private static Service service(
+            String id, HostRoute route, int servicePort, String login, Canary canary, Backend... backends) {
+        var port = new Service.Port(
+                servicePort,
+                false,
+                List.of(),
+                List.of(),
+                List.of(backends),
+                List.of(route),
+                List.of(),
+                0,
+                login,
+                false,
+                false,
+                true,
+                canary);
+        return new Service(id, List.of(port), List.of(), 0, List.of(), Scale.NONE, false, id, List.of());
+    }
+
+    private static RouteTable table(Service... services) {
         return RouteTable.of(List.of(services), SETTINGS);
     }
 
-    private static JsonNode write(PublishedService... services) {
+    private static JsonNode write(Service... services) {
         return new DynamicConfig(
                         table(services),
                         List.of(),

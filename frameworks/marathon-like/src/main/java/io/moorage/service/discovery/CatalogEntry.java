@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A workload of any kind as proxies, ingresses and certificates see it.
@@ -79,25 +80,31 @@ record CatalogEntry(
         var instances = serving.isEmpty() && app.definition().replacesUnreachableAtOnce()
                 ? InstanceAddress.of(state, app, Instance::workedUntilUnreachable)
                 : serving;
-        boolean unpromoted =
-                state.stepOf(app.id()).filter(Deployment.Step::canary).isPresent();
+        var step = state.stepOf(app.id());
+        boolean unpromoted = step.filter(Deployment.Step::canary).isPresent();
+        var earlier = step.flatMap(Deployment.Step::from).flatMap(from -> state.version(app.id(), from));
         var ports = app.definition().networking().ports();
         return index -> {
             var backends = new ArrayList<Backend>();
             for (var address : instances) {
-                // An instance outlasts a change of only the proxy's settings.
-                boolean current = app.matches(address.instance());
+                var instance = address.instance();
+                // An instance outlasts a change of only the proxy's settings, so its last definition applies.
+                var last = Stream.concat(Stream.of(app), earlier.stream())
+                        .filter(version -> version.matches(instance))
+                        .map(App::definition)
+                        .findFirst()
+                        .orElse(address.launched());
                 address.serving(ports.get(index), index)
                         .ifPresent(endpoint -> backends.add(new Backend(
-                                InstanceAddress.key(address.instance()),
+                                InstanceAddress.key(instance),
                                 endpoint.host(),
                                 endpoint.number(),
-                                address.instance().configVersion().toString(),
-                                (current ? ports.get(index) : endpoint.port())
-                                        .exposure()
-                                        .proxy()
-                                        .http2(),
-                                unpromoted && current)));
+                                instance.configVersion().toString(),
+                                last.networking().ports().stream()
+                                        .skip(address.endpoints().indexOf(endpoint))
+                                        .limit(1)
+                                        .anyMatch(own -> own.exposure().proxy().http2()),
+                                unpromoted && app.matches(instance))));
             }
             return backends;
         };

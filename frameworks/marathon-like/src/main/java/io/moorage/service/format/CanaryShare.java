@@ -25,6 +25,11 @@ final class CanaryShare {
         return percent;
     }
 
+    static ObjectNode omit(ObjectNode service) {
+        service.withObjectProperty("update").remove(FIELD);
+        return service;
+    }
+
     static void write(ObjectNode service, AppDefinition app, Map<String, String> labels) {
         app.routing()
                 .canaryPercent()

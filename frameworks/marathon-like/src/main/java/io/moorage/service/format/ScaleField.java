@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Autoscale;
 import io.moorage.service.model.Behavior;
-import io.moorage.service.model.Networking;
 import io.moorage.service.model.RequestScale;
 import io.moorage.workload.format.Units;
 import io.moorage.workload.format.Values;
@@ -78,13 +77,6 @@ final class ScaleField {
         if (ports.isEmpty() || ports.stream().anyMatch(port -> port.protocol().contains("udp"))) {
             service.invalid(
                     "scale", "Following requests needs a TCP port and no UDP port, because UDP is not counted.");
-        }
-        if (ports.stream()
-                .map(Networking.Port::exposure)
-                .anyMatch(own -> own.proxy().http2())) {
-            service.invalid(
-                    "scale",
-                    "Cannot follow requests with 'proxy.http2', which bypasses the queue. Use 'cpus' as the target.");
         }
         if (app.resident() && app.canSleep()) {
             service.invalid(

@@ -102,15 +102,19 @@ public final class ServiceWriter {
         return tasks.isPresent() && tasks.equals(tasks(other));
     }
 
-    /** Returns whether two definitions in the format differ only in {@code source} and {@code after}, which no instance depends on. */
+    /**
+     * Returns whether two definitions in the format differ only in {@code source}, {@code after} and the canaries' share, which no
+     * instance or deployment depends on.
+     */
     public static boolean differOnlyInRelations(AppDefinition one, AppDefinition other) {
         return !isImported(one)
                 && !isImported(other)
                 && !(one.spec().options().origin().equals(other.spec().options().origin())
-                        && one.dependencies().equals(other.dependencies()))
-                && write(one.withSourceOf(other).withDependencies(other.dependencies()))
+                        && one.dependencies().equals(other.dependencies())
+                        && one.routing().canaryPercent().equals(other.routing().canaryPercent()))
+                && CanaryShare.omit(write(one.withSourceOf(other).withDependencies(other.dependencies())))
                         .toString()
-                        .equals(write(other).toString());
+                        .equals(CanaryShare.omit(write(other)).toString());
     }
 
     private static boolean isImported(AppDefinition app) {

@@ -108,14 +108,14 @@ class PlanTest {
                 .put("HAPROXY_0_VHOST", "a.test")
                 .put("HAPROXY_0_AUTH", "r:u:h")
                 .put("VIP_0", "/web:80")
-                .put("HAPROXY_0_STICKY", "true");
+                .put("HAPROXY_0_USE_HSTS", "true");
         old.get(Inventory.APPS).withArrayProperty("apps").add(web.deepCopy().put("id", "/a-blue"));
         web.putObject("env").put("DB", "db.marathon.l4lb.thisdcos.directory");
 
         assertThat(String.join("\n", web().notes()))
                 .contains(
-                        "does not serve port 0",
-                        "HAPROXY_0_STICKY",
+                        "Port 0 gets no traffic",
+                        "HAPROXY_0_USE_HSTS",
                         "'a.test' with '/a-blue'",
                         "prefix 'M_'",
                         "the name 'web.shop.moorage'",
