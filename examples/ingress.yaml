@@ -12,6 +12,11 @@
 #   moor token create ingress --renewing ingress | moor secret set credential --role ingress
 #
 # With tenants, first read "With tenants" in docs/workloads/networking.md.
+#
+# If teams share the cluster, the launch policy must let it run as root, and grant each team its host names:
+#   {"roles": {"ingress": {"users": ["root"]}, "shop": {"proxy_hosts": ["shop.example.org"]}},
+#    "protect_services": {"ingress_roles": ["ingress"]}}
+# The open port 'metrics' shows every team's service IDs and certificate names.
 moorage: 1
 kind: service
 id: ingress

@@ -124,17 +124,19 @@ class AutomaticHttpsTest {
             for (var path : List.of("closed.test/a", "t-closed.test/a", LONG_NAME)) {
                 team.await(curl(ingress, path) + " -i --http1.1", "HTTP/1.1 403");
             }
+            for (var host : List.of("login.test", "t-login.test")) {
+                team.await(curl(ingress, host) + " -i --http1.1", "HTTP/1.1 401");
+                team.await(curl(ingress, host) + " -i --http1.1 -u ann:sesame", "HTTP/1.1 503");
+                assertThat(plain(ingress, host + "/.well-known/acme-challenge/own")).contains("https://" + host);
+            }
+            team.await(curl(ingress, "t-own.test") + " -i", "HTTP/2 503");
             assertThat(plain(ingress, "closed.test/a")).contains("https://closed.test");
             assertThat(plain(ingress, "shop.test/")).contains("https://shop.test");
             team.await(curl(ingress, "named.test") + " -i --http1.1 --cacert named.pem", "HTTP/1.1 503");
         }
-        var traefik = INGRESSES.getLast();
-        team.await(curl(traefik, "login.test"), "401");
-        team.await(curl(traefik, "t-login.test"), "401");
-        team.await(curl(traefik, "t-own.test") + " -i", "HTTP/2 503");
         assertThat(plain(INGRESSES.getFirst(), "shop.test/.well-known/acme-challenge/own"))
                 .contains("mine");
-        assertThat(team.output(api("acme"))).doesNotContain("named.test", "t-own.test", "shop.localhost");
+        assertThat(team.output(api("acme"))).doesNotContain("named.test", "shop.localhost");
         team.await(api("lists/problems"), "Host name 'broken.test' needs a new certificate");
         assertThat(team.output("moor describe /shop/web"))
                 .contains(

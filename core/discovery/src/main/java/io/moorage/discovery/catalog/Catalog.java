@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The services as of the last successful poll. Not thread-safe. */
-public final class Catalog<T> {
+public final class Catalog {
     public static final String PATH = "/v2/discovery";
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -21,19 +21,17 @@ public final class Catalog<T> {
 
     private final MasterApi masters;
     private final String view;
-    private final Class<T> type;
-    private SortedMap<String, T> services = new TreeMap<>();
+    private SortedMap<String, Service> services = new TreeMap<>();
     private volatile String cursor = "";
     private boolean registered;
     private boolean needsDescription;
 
     record Page(String cursor, boolean more, boolean registered, List<JsonNode> services) {}
 
-    /** @param view the query parameters that select the form of the services */
-    public Catalog(MasterApi masters, String view, Class<T> type) {
+    /** @param view the query parameters that select the ports */
+    public Catalog(MasterApi masters, String view) {
         this.masters = masters;
         this.view = view;
-        this.type = type;
     }
 
     /**
@@ -67,7 +65,7 @@ public final class Catalog<T> {
     }
 
     /** Returns the services, sorted by ID. */
-    public List<T> services() {
+    public List<Service> services() {
         return List.copyOf(services.values());
     }
 
@@ -80,9 +78,9 @@ public final class Catalog<T> {
         return needsDescription;
     }
 
-    private void apply(Page page, JsonNode ids, Map<String, T> next) throws IOException {
+    private void apply(Page page, JsonNode ids, Map<String, Service> next) throws IOException {
         for (var service : page.services()) {
-            next.put(service.path("id").asText(), read(service, type));
+            next.put(service.path("id").asText(), read(service, Service.class));
         }
         if (ids.isArray()) {
             next.keySet().retainAll(ids.valueStream().map(JsonNode::asText).collect(Collectors.toSet()));

@@ -86,7 +86,7 @@ public final class Registration {
     }
 
     /** Call it after each poll. Sends what the leader lacks, and the description if it has changed. */
-    public void renew(Catalog<?> catalog, ObjectNode description) throws IOException {
+    public void renew(Catalog catalog, ObjectNode description) throws IOException {
         if (!catalog.registered()) {
             if (unregisteredPolls++ % RETRY_POLLS == 0) {
                 register();

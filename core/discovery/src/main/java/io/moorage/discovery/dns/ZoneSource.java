@@ -2,7 +2,6 @@ package io.moorage.discovery.dns;
 
 import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.MasterApi;
-import io.moorage.discovery.catalog.Service;
 import io.moorage.protocol.api.DiscoveryApi;
 import io.moorage.protocol.api.DiscoveryApi.DiscoveredAgent;
 import io.moorage.protocol.api.DiscoveryApi.Discovery;
@@ -23,7 +22,7 @@ final class ZoneSource {
     private static final int POLLS_PER_CLUSTER_FETCH = 10;
 
     private final MasterApi masters;
-    private final Catalog<Service> catalog;
+    private final Catalog catalog;
     private Optional<Discovery> cluster = Optional.empty();
     private int polls;
     private boolean outdated;
@@ -31,7 +30,7 @@ final class ZoneSource {
 
     ZoneSource(MasterApi masters) {
         this.masters = masters;
-        catalog = new Catalog<>(masters, "", Service.class);
+        catalog = new Catalog(masters, "");
     }
 
     Optional<Zone> zone() {

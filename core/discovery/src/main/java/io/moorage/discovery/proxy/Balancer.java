@@ -66,7 +66,7 @@ final class Balancer implements AutoCloseable {
         var unused = loop.scheduleWithFixedDelay(queues::review, REVIEW_MILLIS, REVIEW_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    void awaitInstances(Catalog<?> catalog) throws IOException {
+    void awaitInstances(Catalog catalog) throws IOException {
         queues.awaitInstances(catalog);
     }
 

@@ -168,7 +168,7 @@ public final class QueueRelay implements AutoCloseable {
     }
 
     /** While requests wait, blocks briefly until the catalog changes, and has it polled again at once. */
-    public void awaitInstances(Catalog<?> catalog) throws IOException {
+    public void awaitInstances(Catalog catalog) throws IOException {
         balancer.awaitInstances(catalog);
     }
 

@@ -63,7 +63,7 @@ final class RequestQueues {
     }
 
     /** While requests wait, blocks briefly until the catalog changes, and has it polled again at once. */
-    void awaitInstances(Catalog<?> catalog) throws IOException {
+    void awaitInstances(Catalog catalog) throws IOException {
         if (hasWaiting()) {
             catalog.awaitChange();
             waitingBegan.run();

@@ -5,7 +5,6 @@ import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.discovery.catalog.Poller;
 import io.moorage.discovery.catalog.Registration;
-import io.moorage.discovery.catalog.Service;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -40,7 +39,7 @@ public final class ServiceProxy implements AutoCloseable {
     private final EventLoop loop;
     private final ProxyConfig config;
     private final Registration registration;
-    private final Catalog<Service> catalog;
+    private final Catalog catalog;
     private final HostCertificates certificates;
     private final ChallengeFeed challenges;
     private final Listeners listeners;
@@ -54,7 +53,7 @@ public final class ServiceProxy implements AutoCloseable {
         balancer = new Balancer(log.counts);
         var masters = clients.get();
         registration = new Registration(masters);
-        catalog = new Catalog<>(masters, "&addressLists=true&logins=true", Service.class);
+        catalog = new Catalog(masters, "&addressLists=true&logins=true");
 
         certificates = new HostCertificates(clients.get());
         challenges = new ChallengeFeed(clients.get());

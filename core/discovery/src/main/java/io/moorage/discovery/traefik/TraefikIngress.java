@@ -5,7 +5,6 @@ import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.discovery.catalog.Poller;
 import io.moorage.discovery.catalog.Registration;
-import io.moorage.discovery.catalog.Service;
 import io.moorage.discovery.proxy.ChallengeFeed;
 import io.moorage.discovery.proxy.HostCertificates;
 import io.moorage.discovery.proxy.QueueRelay;
@@ -55,7 +54,7 @@ public final class TraefikIngress implements AutoCloseable {
     private final IngressSettings settings;
     private final Registration registration;
     private final ObjectNode ports;
-    private final Catalog<Service> catalog;
+    private final Catalog catalog;
     private final HostCertificates secrets;
     private final ChallengeFeed challenges;
     private final Withdrawals withdrawals;
@@ -82,7 +81,7 @@ public final class TraefikIngress implements AutoCloseable {
                 settings.publicHttpsPort(),
                 settings.groups(),
                 Set.copyOf(settings.servicePorts())::contains);
-        catalog = new Catalog<>(masters, "&view=ingress", Service.class);
+        catalog = new Catalog(masters, "&view=ingress");
 
         secrets = new HostCertificates(clients.get());
         challenges = new ChallengeFeed(clients.get());

@@ -20,11 +20,17 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "ingress",
-        description = "Run Traefik for services, with HTTP/2, gRPC, ACME certificates and access control.",
+        description = "Run Traefik for services, in place of 'moor proxy'.",
         footer = {
             "",
             "It needs Traefik 3.7 or newer, which takes further settings from TRAEFIK_* variables.",
-            "examples/ingress.yaml runs it as a service."
+            "Leave its log on standard output. examples/ingress.yaml runs it as a service.",
+            "",
+            "Traefik ends uploads, including a gRPC client's stream, after 60 seconds. To allow more, set",
+            "TRAEFIK_ENTRYPOINTS_WEBSECURE_TRANSPORT_RESPONDINGTIMEOUTS_READTIMEOUT.",
+            "",
+            "A secret's certificate from an untrusted issuer is withheld if it has a name that 'proxy_hosts' does not grant.",
+            "To trust a private authority, set MOOR_JAVA_OPTS=-Djavax.net.ssl.trustStore=FILE."
         })
 public final class IngressVerb extends BalancerVerb {
     /** Traefik rebuilds each port's routers at every change. */

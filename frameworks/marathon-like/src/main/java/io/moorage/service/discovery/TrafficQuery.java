@@ -106,7 +106,7 @@ record TrafficQuery(ServiceEngine engine, PublishedWorkloads published, Proxies 
 
     /** Returns why a proxy's requests for a workload are missing. */
     private Optional<String> gap(Routed routed, Proxies.Frontend frontend) {
-        if (frontend.traefik() && !routed.queued()) {
+        if (frontend.reader().traefik() && !routed.queued()) {
             return Optional.of("Requests through Traefik are not counted.");
         }
         if (!frontend.reportsTraffic()) {
