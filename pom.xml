@@ -430,7 +430,7 @@
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
       </dependency>
-      <!-- Parses, compresses and truncates DNS messages. The JDK has only a DNS client. -->
+      <!-- Parses, compresses and truncates DNS messages, and signs updates. The JDK has only a client for queries. -->
       <dependency>
         <groupId>dnsjava</groupId>
         <artifactId>dnsjava</artifactId>

@@ -20,6 +20,7 @@ uv         | python_there     | python3-venv git   | -             | Python with
 uv         | find_uv          | -                  | -             | uv, or pip to install it (for Python environments)
 python     | python_there     | python3-venv git   | -             | Python with venv (for the Python client)
 tzdata     | tzdata_there     | tzdata             | -             | the time zone database (for the tests that read it)
+knot       | knot_there       | knot               | -             | Knot (a DNS server, for wildcard certificates)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
 TABLE
   [ -n "$full$pattern" ] || [ "$tier" = gate ] || return 0
@@ -194,6 +195,8 @@ find_traefik() {
   micromamba create -y -p "$directory" -c conda-forge traefik=3.7 grpcurl grpcio python=3.12 \
     >>"$root/.build/setup.log" 2>&1 </dev/null
 }
+
+knot_there() { [ -x /usr/sbin/knotd ]; }
 
 pebble_there() { hash pebble pebble-challtestsrv openssl 2>/dev/null; }
 

@@ -44,7 +44,7 @@ function Status({ certificate: { problem, denial, acme, expiresAt = '' } }: { ce
 const CERTIFICATE_COLUMNS: Column<HostCertificate>[] = [
   { id: 'host', title: 'Host name', cell: (one) => <strong>{one.host}</strong> },
   { id: 'status', title: 'Certificate', cell: (one) => <Status certificate={one} /> },
-  { id: 'secret', title: 'Secret', cell: (one) => (one.acme ? 'Automatic' : <a href={href(['secrets'], { q: one.secret })}>{one.secret}</a>) },
+  { id: 'secret', title: 'Secret', cell: (one) => (one.acme ? `Automatic${one.acme.host === one.host ? '' : `, ${one.acme.host}`}` : <a href={href(['secrets'], { q: one.secret })}>{one.secret}</a>) },
   { id: 'subject', title: 'Subject', cell: (one) => [one.subject, one.serial && <small>Serial {one.serial}</small>] },
   { id: 'expiresAt', title: 'Expires', cell: (one) => <Time iso={one.expiresAt} /> },
 ];

@@ -26,6 +26,7 @@ final class Pebble implements AutoCloseable {
     private final int dnsPort = Ports.free();
     private final int dnsManagementPort = Ports.free();
     private final MoorProcess dns;
+    private String dnsServer = "127.0.0.1:" + dnsPort;
     private MoorProcess server;
 
     /**
@@ -71,9 +72,13 @@ final class Pebble implements AutoCloseable {
                         address, port, address, managementPort, ingressPort, lifetime.toSeconds()));
         server = launch(
                 "pebble",
-                "env PEBBLE_VA_NOSLEEP=1 PEBBLE_AUTHZREUSE=0 pebble -config pebble.json -dnsserver 127.0.0.1:"
-                        + dnsPort);
+                "env PEBBLE_VA_NOSLEEP=1 PEBBLE_AUTHZREUSE=0 pebble -config pebble.json -dnsserver " + dnsServer);
         curl("--cacert pebble.pem https://%s:%d/roots/0 >>roots.pem".formatted(address, managementPort));
+    }
+
+    /** Sends Pebble's DNS queries to another server, as {@code ADDRESS:PORT}, after the next {@link #restart}. */
+    void useDnsServer(String other) {
+        dnsServer = other;
     }
 
     /** Begins an outage, which {@link #restart} ends. */

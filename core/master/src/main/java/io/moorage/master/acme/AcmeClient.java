@@ -22,11 +22,13 @@ import org.shredzone.acme4j.PollableResource;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
+import org.shredzone.acme4j.challenge.Challenge;
+import org.shredzone.acme4j.challenge.Dns01Challenge;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeUnauthorizedException;
 
-/** Orders certificates, each for one host name and with a new key. Thread-safe. */
+/** Orders certificates, each for one host name or wildcard, and with a new key. Thread-safe. */
 public final class AcmeClient {
     private static final Duration ORDER_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL_PAUSE = Duration.ofMillis(250);
@@ -65,6 +67,19 @@ public final class AcmeClient {
         void discard();
     }
 
+    /** The records of DNS challenges. */
+    public interface Records {
+        /** Returns when the name servers have the record. */
+        void publish(TxtRecord record) throws DnsException, IOException, InterruptedException;
+
+        /** A failure does not fail the order. */
+        void remove(TxtRecord record) throws InterruptedException;
+    }
+
+    private interface Validation {
+        void run(Authorization authorization) throws AcmeException, DnsException, IOException, InterruptedException;
+    }
+
     public AcmeClient(AcmeConfig config, AcmeChallenges challenges) {
         this.config = config;
         this.challenges = challenges;
@@ -82,16 +97,33 @@ public final class AcmeClient {
 
     /** Blocks. Only ingresses that serve the role get the challenge. */
     public Outcome order(String host, Role role, AccountKey account) throws InterruptedException {
-        try (var transport = new AcmeTransport(config.authorities(), ORDER_TIMEOUT)) {
+        return order(host, account, ORDER_TIMEOUT, authorization -> validateByHttp(authorization, host, role));
+    }
+
+    /** Blocks. */
+    public Outcome orderWildcard(String wildcard, DnsChallenge dns, Records records, AccountKey account)
+            throws InterruptedException {
+        return order(
+                wildcard,
+                account,
+                ORDER_TIMEOUT.plus(dns.timeMax()),
+                authorization -> validateByDns(authorization, wildcard, dns, records));
+    }
+
+    private Outcome order(String host, AccountKey account, Duration timeout, Validation validation)
+            throws InterruptedException {
+        try (var transport = new AcmeTransport(config.authorities(), timeout)) {
             boolean loggedIn = false;
             try {
                 var login = login(new Session(config.directory(), transport), account);
                 loggedIn = true;
-                return issue(login, host, role);
+                return issue(login, host, validation);
+            } catch (DnsException e) {
+                return new Failed(String.valueOf(e.getMessage()));
             } catch (AcmeException | IOException | RuntimeException e) {
                 return new Failed(
                         transport.timedOut()
-                                ? "the ACME service did not finish within %d s".formatted(ORDER_TIMEOUT.toSeconds())
+                                ? "the ACME service did not finish within %d s".formatted(timeout.toSeconds())
                                 : describe(e),
                         transport.retryAfter(),
                         !loggedIn || transport.overloaded());
@@ -115,11 +147,12 @@ public final class AcmeClient {
         }
     }
 
-    private Issued issue(Login login, String host, Role role) throws AcmeException, IOException, InterruptedException {
+    private Issued issue(Login login, String host, Validation validation)
+            throws AcmeException, DnsException, IOException, InterruptedException {
         var order = login.newOrder().domain(host).create();
         for (var authorization : order.getAuthorizations()) {
             if (authorization.getStatus() != Status.VALID) {
-                validate(authorization, host, role);
+                validation.run(authorization);
             }
         }
         var key = newKey();
@@ -137,7 +170,7 @@ public final class AcmeClient {
         return new Issued(pem.toString());
     }
 
-    private void validate(Authorization authorization, String host, Role role)
+    private void validateByHttp(Authorization authorization, String host, Role role)
             throws AcmeException, InterruptedException {
         var challenge = authorization
                 .findChallenge(Http01Challenge.class)
@@ -148,16 +181,35 @@ public final class AcmeClient {
             while (!challenges.ready(added)) {
                 Thread.sleep(POLL_PAUSE);
             }
-            if (challenge.getStatus() == Status.PENDING) {
-                challenge.trigger();
-            }
-            if (await(authorization) != Status.VALID) {
-                var cause = authorization.findChallenge(Http01Challenge.class).flatMap(Http01Challenge::getError);
-                throw new AcmeException("%.350s. Check that the name's DNS records lead to port 80 of an ingress"
-                        .formatted(cause.map(Problem::toString).orElse("the challenge failed")));
-            }
+            complete(authorization, challenge, "Check that the name's DNS records lead to port 80 of an ingress");
         } finally {
             challenges.remove(added);
+        }
+    }
+
+    private static void validateByDns(Authorization authorization, String wildcard, DnsChallenge dns, Records records)
+            throws AcmeException, DnsException, IOException, InterruptedException {
+        var challenge = authorization
+                .findChallenge(Dns01Challenge.class)
+                .orElseThrow(() -> new AcmeException("the ACME service offers no DNS challenge"));
+        var record = dns.recordFor(wildcard, challenge.getDigest());
+        try {
+            records.publish(record);
+            complete(authorization, challenge, "Check that 'acme-dns-resolver' sees the same zone as the ACME service");
+        } finally {
+            records.remove(record);
+        }
+    }
+
+    private static void complete(Authorization authorization, Challenge challenge, String advice)
+            throws AcmeException, InterruptedException {
+        if (challenge.getStatus() == Status.PENDING) {
+            challenge.trigger();
+        }
+        if (await(authorization) != Status.VALID) {
+            var cause = authorization.findChallenge(challenge.getClass()).flatMap(Challenge::getError);
+            throw new AcmeException(
+                    "%.350s. %s".formatted(cause.map(Problem::toString).orElse("the challenge failed"), advice));
         }
     }
 

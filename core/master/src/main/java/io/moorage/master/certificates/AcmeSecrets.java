@@ -4,6 +4,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
 import io.moorage.api.secret.SecretStore;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
@@ -27,11 +28,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The secrets with the ACME account and the automatic certificates. They are in roles of their own, so that a team can
- * neither replace one nor give it to a task. Thread-safe.
+ * The secrets with the ACME account, the automatic certificates and the records of DNS challenges. They are in roles of
+ * their own, so that a team can neither replace one nor give it to a task. Thread-safe.
  */
 final class AcmeSecrets {
-    private static final Role ROLE = new Role("moorage.acme");
+    static final Role ROLE = new Role("moorage.acme");
+
+    private static final String WILDCARDS = "wildcard/";
+    private static final String RECORDS = "dns-record/";
     private static final SecretId ACCOUNT = new SecretId(ROLE, "account");
     private static final int VERSION = 1;
     private static final Ticket UNANSWERED = new Ticket(0);
@@ -44,7 +48,7 @@ final class AcmeSecrets {
 
     private record Cached(StoredSecret secret, OrderState state) {}
 
-    private interface Decoder<T> {
+    interface Decoder<T> {
         T read(JsonObject json) throws PemBundle.InvalidException, GeneralSecurityException;
     }
 
@@ -55,17 +59,41 @@ final class AcmeSecrets {
 
     /** Each top-level role has its own limit of secrets, and gets a new key for a name that another one had. */
     static SecretId id(Role owner, String host) {
+        var team = Environment.baseOf(owner);
         return new SecretId(
-                owner.equals(Role.DEFAULT)
+                team.equals(Role.DEFAULT)
                         ? ROLE
-                        : new Role(ROLE.value() + "/" + owner.value().split("/", -1)[0]),
+                        : new Role(ROLE.value() + "/" + team.value().split("/", -1)[0]),
                 host);
     }
 
-    /** Returns the secrets of all host names. */
+    static SecretId wildcardId(String wildcard) {
+        return new SecretId(ROLE, WILDCARDS + wildcard.substring("*.".length()));
+    }
+
+    static boolean isWildcard(SecretId id) {
+        return id.name().startsWith(WILDCARDS);
+    }
+
+    static SecretId recordId(String key) {
+        return new SecretId(ROLE, RECORDS + key);
+    }
+
+    /** Returns the secrets of {@link PublishedRecords}, and when each was stored. */
+    Map<SecretId, Instant> records() {
+        return all().values().stream()
+                .filter(secret -> isRecord(secret.id()))
+                .collect(Collectors.toMap(StoredSecret::id, StoredSecret::updatedAt));
+    }
+
+    private static boolean isRecord(SecretId id) {
+        return id.role().equals(ROLE) && id.name().startsWith(RECORDS);
+    }
+
+    /** Returns the secrets of all host names and wildcards. */
     Set<SecretId> ids() {
         var ids = all().keySet().stream()
-                .filter(id -> id.role().within(ROLE) && !id.equals(ACCOUNT))
+                .filter(id -> id.role().within(ROLE) && !id.equals(ACCOUNT) && !isRecord(id))
                 .collect(Collectors.toSet());
         cache.keySet().retainAll(ids);
         return ids;
@@ -86,8 +114,12 @@ final class AcmeSecrets {
     }
 
     StoredOrder read(SecretId id) throws IOException {
+        return read(id, StoredOrder::read).orElse(StoredOrder.NONE);
+    }
+
+    <T> Optional<T> read(SecretId id, Decoder<T> decoder) throws IOException {
         var secret = all().get(id);
-        return secret == null ? StoredOrder.NONE : decode(secret, StoredOrder::read);
+        return secret == null ? Optional.empty() : Optional.of(decode(secret, decoder));
     }
 
     /** Blocks until the value is committed. Nothing is written once the epoch has ended. */

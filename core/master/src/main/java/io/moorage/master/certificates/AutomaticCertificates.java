@@ -2,6 +2,7 @@ package io.moorage.master.certificates;
 
 import io.moorage.api.Epoch;
 import io.moorage.engine.change.SecretId;
+import io.moorage.engine.notice.Subject;
 import io.moorage.master.acme.AcmeChallenges;
 import io.moorage.master.acme.AcmeConfig;
 import io.moorage.master.identity.Caller;
@@ -15,7 +16,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -26,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a certificate for each host name that names none, while this master leads. Without an ACME service it orders
- * nothing, but still provides the stored certificates until they expire. Thread-safe.
+ * Keeps a certificate for each wildcard, and for each other host name that names none, while this master leads. Without an
+ * ACME service it orders nothing, but still provides the stored certificates until they expire. Thread-safe.
  */
 public final class AutomaticCertificates implements Feature, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticCertificates.class);
@@ -36,6 +39,7 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
     private final MasterContext master;
     private final NamedCertificates named;
     private final AcmeSecrets secrets;
+    private final PublishedRecords records;
     private final Supplier<Optional<AcmeConfig>> config;
     private final AcmeChallenges challenges = new AcmeChallenges(System::nanoTime);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
@@ -47,8 +51,8 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
 
     private record Listed(List<AutomaticHost> hosts, long atNanos) {}
 
-    /** A certificate that needs attention, with the first workload that uses it. */
-    public record Trouble(String app, String kind, AcmeCertificate certificate) {}
+    /** A certificate that needs attention, with the first workload that uses it, or the cluster. */
+    public record Trouble(Subject subject, AcmeCertificate certificate) {}
 
     public AutomaticCertificates(
             MasterContext master, NamedCertificates named, Secrets stored, Supplier<Optional<AcmeConfig>> config) {
@@ -56,6 +60,7 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
         this.named = named;
         this.config = config;
         secrets = new AcmeSecrets(master.loop(), stored);
+        records = new PublishedRecords(secrets);
     }
 
     public AutomaticCertificates start() {
@@ -90,11 +95,8 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
         } catch (IOException e) {
             hosts = listed.map(Listed::hosts).orElse(List.of()); // A problem does not end because a plugin is slow.
         }
-        return visible(hosts, caller).stream()
-                .flatMap(host -> host.claims().stream()
-                        .filter(claim -> caller.within(claim.role()))
-                        .limit(1)
-                        .map(claim -> new Trouble(claim.app(), claim.kind(), describe(host))))
+        return certificatesOf(caller, hosts).entrySet().stream()
+                .map(one -> new Trouble(one.getValue(), report(one.getKey(), caller)))
                 .filter(one ->
                         Set.of("failing", "expiring").contains(one.certificate().state()))
                 .toList();
@@ -103,6 +105,11 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
     /** Returns the host names on which the caller has a route. Blocks. */
     List<AutomaticHost> hostsOf(Caller caller) throws IOException {
         return visible(hosts(), caller);
+    }
+
+    /** Returns the host name itself, or the wildcard whose certificate ingresses get for it. */
+    AutomaticHost served(AutomaticHost host) {
+        return wildcards().served(host);
     }
 
     Optional<CertificateChain> validChain(AutomaticHost host) {
@@ -119,17 +126,46 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
         return PemBundle.parse(secrets.read(host.secret()).pem());
     }
 
-    AcmeCertificate describe(AutomaticHost host) {
+    AcmeCertificate describe(AutomaticHost host, Caller caller) {
+        return report(reported(host), caller);
+    }
+
+    /** A wildcard is listed once, however many routes it covers. Operators see it without a route too. */
+    private Map<AutomaticHost, Subject> certificatesOf(Caller caller, List<AutomaticHost> hosts) {
+        var found = new LinkedHashMap<AutomaticHost, Subject>();
+        if (isOperator(caller)) {
+            wildcards().all().forEach(wildcard -> found.put(wildcard, Subject.CLUSTER));
+        }
+        for (var host : visible(hosts, caller)) {
+            host.claims().stream()
+                    .filter(claim -> caller.within(claim.role()))
+                    .findFirst()
+                    .ifPresent(claim -> found.putIfAbsent(
+                            reported(host), new Subject(Subject.Type.WORKLOAD, claim.app(), claim.kind())));
+        }
+        return found;
+    }
+
+    private AutomaticHost reported(AutomaticHost host) {
+        return service().isPresent() ? wildcards().ordered(host) : served(host);
+    }
+
+    private AcmeCertificate report(AutomaticHost host, Caller caller) {
         var id = host.secret();
-        var report =
-                new OrderReport(host.name(), service(), challenges.ingresses() > 0, plan.pausedUntil(), Instant.now());
+        var report = new OrderReport(host.name(), service(), canValidate(host), plan.pausedUntil(), Instant.now());
         var obstacle = plan.excess().contains(id)
                 ? Optional.of(
                         "The top-level role has %d automatic certificates, which is the limit. Remove routes, or set 'proxy.certificate'"
                                 .formatted(OrderPlan.HOSTS_PER_ROLE_MAX))
                 : orders.flatMap(running -> running.storeError(id));
+        if (host.isWildcard() && !hasDns()) {
+            obstacle = Optional.of("The leader has no usable 'acme-dns-command' or 'acme-dns-key'. Set one again");
+        }
         try {
-            return report.of(secrets.state(id), obstacle);
+            // The output of the administrator's program may have the credentials of the zone.
+            var state = secrets.state(id);
+            boolean hidden = host.isWildcard() && !isOperator(caller);
+            return report.of(hidden ? state.withError("an operator can see the cause") : state, obstacle);
         } catch (IOException e) {
             return report.of(OrderState.NONE, Optional.of(String.valueOf(e.getMessage())));
         }
@@ -138,9 +174,29 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
     private AcmeApi.AcmeStatus status(Caller caller) throws IOException {
         return new AcmeApi.AcmeStatus(
                 service().isPresent(),
-                service().filter(any -> master.authority().sight(caller).flags()),
+                service().filter(any -> isOperator(caller)),
                 challenges.ingresses(),
-                hostsOf(caller).stream().map(this::describe).toList());
+                certificatesOf(caller, hosts()).keySet().stream()
+                        .map(host -> report(host, caller))
+                        .toList());
+    }
+
+    private boolean hasDns() {
+        return config.get().flatMap(AcmeConfig::dns).isPresent();
+    }
+
+    private boolean isOperator(Caller caller) {
+        return master.authority().sight(caller).flags();
+    }
+
+    private boolean canValidate(AutomaticHost host) {
+        return host.isWildcard() || challenges.ingresses() > 0;
+    }
+
+    private Wildcards wildcards() {
+        return new Wildcards(
+                config.get().map(AcmeConfig::wildcards).orElse(List.of()),
+                host -> validChain(host).isPresent());
     }
 
     private Optional<String> service() {
@@ -151,8 +207,9 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
         var current = config.get();
         if (!current.equals(ordersConfig)) {
             orders.ifPresent(CertificateOrders::close);
-            orders = current.map(one -> new CertificateOrders(one, challenges, secrets));
+            orders = current.map(one -> new CertificateOrders(one, challenges, secrets, records));
             ordersConfig = current;
+            records.retryAll();
         }
     }
 
@@ -172,7 +229,8 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
 
     /** Neither replaces nor deletes a secret that it cannot read. */
     private void reconcile(Epoch epoch) throws IOException {
-        var hosts = hosts().stream()
+        records.expire(epoch, hasDns(), Instant.now());
+        var hosts = wildcards().wanted(hosts()).stream()
                 .filter(host -> readable(host.secret()).isPresent())
                 .toList();
         var stored = new HashMap<SecretId, OrderState>();
@@ -180,9 +238,8 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
         var next = OrderPlan.of(hosts, stored, service().orElse(""), Instant.now());
         plan = next;
         next.unused().forEach(id -> secrets.remove(epoch, id));
-        if (challenges.ingresses() > 0) {
-            orders.ifPresent(running -> running.start(epoch, next.due()));
-        }
+        var due = next.due().stream().filter(this::canValidate).toList();
+        orders.ifPresent(running -> running.start(epoch, due));
     }
 
     /** Every ingress polls every second, so they share one request to the service framework. */
@@ -195,7 +252,7 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
             return fresh.get().hosts();
         }
         var hosts = named.automatic(master.authority().rules().current().launchPolicy()).stream()
-                .filter(host -> service().isPresent() || validChain(host).isPresent())
+                .filter(host -> service().isPresent() || validChain(served(host)).isPresent())
                 .toList();
         listed = Optional.of(new Listed(hosts, System.nanoTime()));
         return hosts;

@@ -5,6 +5,8 @@ import io.moorage.engine.change.SecretId;
 import io.moorage.master.acme.AcmeChallenges;
 import io.moorage.master.acme.AcmeClient;
 import io.moorage.master.acme.AcmeConfig;
+import io.moorage.master.acme.DnsChallenge;
+import io.moorage.master.acme.TxtRecord;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,24 +29,64 @@ final class CertificateOrders implements AutoCloseable {
     private final String service;
     private final AcmeClient client;
     private final AcmeSecrets secrets;
+    private final Optional<DnsChallenge> dns;
+    private final PublishedRecords records;
+    /** The zones change one step at a time, which scripts for lego rely on. A slow zone delays no HTTP challenge. */
+    private final Semaphore zones = new Semaphore(1);
+
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("acme-order").factory());
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final Map<SecretId, String> storeErrors = new ConcurrentHashMap<>();
 
-    CertificateOrders(AcmeConfig config, AcmeChallenges challenges, AcmeSecrets secrets) {
+    private interface Order {
+        AcmeClient.Outcome place(AcmeClient.AccountKey account) throws InterruptedException;
+    }
+
+    CertificateOrders(AcmeConfig config, AcmeChallenges challenges, AcmeSecrets secrets, PublishedRecords records) {
         service = config.directory().toString();
         client = new AcmeClient(config, challenges);
+        dns = config.dns();
         this.secrets = secrets;
+        this.records = records;
     }
 
     /** Starts as many of these orders as there is room for. */
     synchronized void start(Epoch epoch, List<AutomaticHost> due) {
         storeErrors.keySet().retainAll(due.stream().map(AutomaticHost::secret).collect(Collectors.toSet()));
         for (var host : due) {
-            if (running.size() < RUNNING_MAX && running.add(host.name())) {
-                threads.execute(() -> run(epoch, host));
+            if (host.isWildcard()) {
+                dns.ifPresent(challenge -> changeZones(() -> run(
+                        epoch,
+                        host,
+                        account -> client.orderWildcard(
+                                host.name(), challenge, records.of(epoch, challenge), account))));
+            } else if (running.size() < RUNNING_MAX && running.add(host.name())) {
+                threads.execute(() -> run(epoch, host, account -> client.order(host.name(), host.role(), account)));
             }
+        }
+        if (dns.isPresent() && zones.availablePermits() > 0) {
+            records.leftover(Instant.now()).ifPresent(record -> changeZones(() -> remove(epoch, record)));
+        }
+    }
+
+    private void changeZones(Runnable step) {
+        if (zones.tryAcquire()) {
+            threads.execute(() -> {
+                try {
+                    step.run();
+                } finally {
+                    zones.release();
+                }
+            });
+        }
+    }
+
+    private void remove(Epoch epoch, TxtRecord record) {
+        try {
+            records.of(epoch, dns.orElseThrow()).remove(record);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -52,9 +95,9 @@ final class CertificateOrders implements AutoCloseable {
         return Optional.ofNullable(storeErrors.get(id));
     }
 
-    private void run(Epoch epoch, AutomaticHost host) {
+    private void run(Epoch epoch, AutomaticHost host, Order order) {
         try {
-            order(epoch, host);
+            order(epoch, host, order);
             storeErrors.remove(host.secret());
         } catch (IOException | RuntimeException e) {
             if (storeErrors.put(host.secret(), String.valueOf(e.getMessage())) == null) {
@@ -67,7 +110,7 @@ final class CertificateOrders implements AutoCloseable {
         }
     }
 
-    private void order(Epoch epoch, AutomaticHost host) throws IOException, InterruptedException {
+    private void order(Epoch epoch, AutomaticHost host, Order order) throws IOException, InterruptedException {
         var before = secrets.read(host.secret());
         var now = Instant.now();
         if (now.isBefore(before.state().nextOrderAt(service, now))) {
@@ -76,7 +119,7 @@ final class CertificateOrders implements AutoCloseable {
         // Stored first, so that a master that cannot commit orders nothing.
         var state = before.state().started(service, now);
         secrets.write(epoch, host.secret(), new StoredOrder(state, before.pem()).toJson());
-        var failure = switch (client.order(host.name(), host.role(), secrets.account(epoch))) {
+        var failure = switch (order.place(secrets.account(epoch))) {
             case AcmeClient.Failed failed -> Optional.of(failed);
             case AcmeClient.Issued issued ->
                 store(epoch, host, state, issued.pem()).map(AcmeClient.Failed::new);

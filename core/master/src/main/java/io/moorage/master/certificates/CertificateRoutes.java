@@ -56,8 +56,12 @@ public final class CertificateRoutes implements Feature, ValueCheck {
 
     private record Denial(String message, Instant shownUntil) {}
 
-    /** A host name's key. The caller needs the right to the keys of all the roles, which are several if teams share the name. */
-    private record KeySource(Use use, List<Role> roles, Callable<PemBundle> bundle) {}
+    /**
+     * A host name's key. The caller needs the right to the keys of all the roles, which are several if teams share the name.
+     *
+     * @param wildcard present if the key is that of an automatic wildcard
+     */
+    private record KeySource(Use use, List<Role> roles, Optional<String> wildcard, Callable<PemBundle> bundle) {}
 
     public CertificateRoutes(
             MasterContext master, NamedCertificates named, SecretResolver resolver, AutomaticCertificates automatic) {
@@ -137,19 +141,20 @@ public final class CertificateRoutes implements Feature, ValueCheck {
             host.claims().stream()
                     .filter(claim -> caller.within(claim.role())
                             && app.map(claim.app()::equals).orElse(true))
-                    .forEach(claim -> all.add(describe(host, claim)));
+                    .forEach(claim -> all.add(describe(host, claim, caller)));
         }
         return new CertificateApi.CertificateList(all);
     }
 
-    private CertificateApi.HostCertificate describe(AutomaticHost host, AutomaticHost.Claim claim) {
-        var chain = automatic.validChain(host);
-        var status = automatic.describe(host);
+    private CertificateApi.HostCertificate describe(AutomaticHost host, AutomaticHost.Claim claim, Caller caller) {
+        var served = automatic.served(host);
+        var chain = automatic.validChain(served);
+        var status = automatic.describe(host, caller);
         return new CertificateApi.HostCertificate(
                 host.name(),
                 claim.app(),
                 claim.role().value(),
-                host.secret().name(),
+                served.secret().name(),
                 chain.isPresent() ? Optional.empty() : Optional.of(status.message()),
                 chain.map(CertificateChain::digest),
                 chain.map(CertificateChain::subject),
@@ -180,7 +185,8 @@ public final class CertificateRoutes implements Feature, ValueCheck {
     private Optional<KeySource> keySource(Caller caller, String host) throws IOException {
         for (var use : uses(caller)) {
             if (use.host().equals(host)) {
-                return Optional.of(new KeySource(use, List.of(use.secret().role()), () -> secrets.read(use.secret())));
+                return Optional.of(new KeySource(
+                        use, List.of(use.secret().role()), Optional.empty(), () -> secrets.read(use.secret())));
             }
         }
         return automatic.hostsOf(caller).stream()
@@ -192,10 +198,12 @@ public final class CertificateRoutes implements Feature, ValueCheck {
                             .rules(one.role())
                             .map(rules -> rules.allowsProxyHost(host))
                             .orElse(true);
+                    var served = automatic.served(one);
                     return new KeySource(
-                            new Use(host, one.claims().getFirst().app(), one.secret(), granted),
+                            new Use(host, one.claims().getFirst().app(), served.secret(), granted),
                             one.claims().stream().map(AutomaticHost.Claim::role).toList(),
-                            () -> automatic.bundle(one));
+                            Optional.of(served).filter(AutomaticHost::isWildcard).map(AutomaticHost::name),
+                            () -> automatic.bundle(served));
                 });
     }
 
@@ -205,22 +213,15 @@ public final class CertificateRoutes implements Feature, ValueCheck {
         var role = use.secret().role();
         AuditLog.asked(
                 context, JsonObject.of("host", use.host(), "name", use.secret().name(), "role", role.value()));
-        var denied = source.roles().stream()
-                .filter(one -> !master.authority().readsCertificateKeys(call.caller(), one))
-                .findFirst();
+        var denied = denial(call.caller(), source);
         if (!source.roles().stream().allMatch(call.caller()::within)) {
             Answers.refuse(
                     context,
                     403,
                     "Cannot read the key: another role uses the host name too. Use the cluster's ingress.");
         } else if (denied.isPresent()) {
-            var message =
-                    "'%s' may not read the certificate keys of role '%s'. Add a rule to the ACL 'read_certificate_keys'."
-                            .formatted(
-                                    call.caller().principal().orElse("anonymous"),
-                                    denied.get().value());
-            denials.put(use.host(), new Denial(message, Instant.now().plus(DENIAL_SHOWN_FOR)));
-            Answers.refuse(context, 403, message);
+            denials.put(use.host(), new Denial(denied.get(), Instant.now().plus(DENIAL_SHOWN_FOR)));
+            Answers.refuse(context, 403, denied.get());
         } else if (!use.granted()) {
             Answers.refuse(context, 403, unusable(use, NOT_GRANTED));
         } else {
@@ -238,6 +239,28 @@ public final class CertificateRoutes implements Feature, ValueCheck {
                         }
                     });
         }
+    }
+
+    private Optional<String> denial(Caller caller, KeySource source) {
+        var principal = caller.principal().orElse("anonymous");
+        return source.roles().stream()
+                .filter(role -> !master.authority().readsCertificateKeys(caller, role))
+                .findFirst()
+                .map(role ->
+                        "'%s' may not read the certificate keys of role '%s'. Add a rule to the ACL 'read_certificate_keys'."
+                                .formatted(principal, role.value()))
+                .or(() -> source.wildcard()
+                        .filter(wildcard -> !readsWildcard(caller, source.roles(), wildcard))
+                        .map(wildcard ->
+                                "'%s' may not read the key of '%s'. That needs the whole wildcard in 'proxy_hosts', and a token that is not an environment's. Use the cluster's ingress."
+                                        .formatted(principal, wildcard)));
+    }
+
+    /** A token without a role limit is a team's too if the ACL gives it only some roles' keys. */
+    private boolean readsWildcard(Caller caller, List<Role> roles, String wildcard) {
+        var requester = master.authority().requester(caller);
+        return (!requester.confined() && master.authority().readsCertificateKeys(caller, AcmeSecrets.ROLE))
+                || roles.stream().allMatch(role -> Wildcards.grantsKey(requester, role, wildcard));
     }
 
     private static CertificateApi.CertificateKey key(KeySource source, PemBundle bundle)

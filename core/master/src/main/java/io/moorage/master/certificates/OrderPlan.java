@@ -26,13 +26,17 @@ record OrderPlan(List<AutomaticHost> due, List<SecretId> unused, Set<SecretId> e
     /** The certificate of a removed route stays until it expires or its room is needed, so a route that returns costs no order. */
     static OrderPlan of(List<AutomaticHost> hosts, Map<SecretId, OrderState> stored, String service, Instant now) {
         var counts = new HashMap<Role, Integer>();
-        stored.keySet().forEach(id -> counts.merge(id.role(), 1, Integer::sum));
+        stored.keySet().stream()
+                .filter(id -> !AcmeSecrets.isWildcard(id))
+                .forEach(id -> counts.merge(id.role(), 1, Integer::sum));
         var wanted = new HashSet<SecretId>();
         var excess = new HashSet<SecretId>();
         for (var host : hosts) {
             var id = host.secret();
             wanted.add(id);
-            if (!stored.containsKey(id) && counts.merge(id.role(), 1, Integer::sum) > HOSTS_PER_ROLE_MAX) {
+            if (!host.isWildcard()
+                    && !stored.containsKey(id)
+                    && counts.merge(id.role(), 1, Integer::sum) > HOSTS_PER_ROLE_MAX) {
                 excess.add(id);
             }
         }
@@ -40,7 +44,7 @@ record OrderPlan(List<AutomaticHost> due, List<SecretId> unused, Set<SecretId> e
         var unused = stored.entrySet().stream()
                 .filter(one -> !wanted.contains(one.getKey())
                         && (one.getValue().obsolete(now)
-                                || full.contains(one.getKey().role())))
+                                || (full.contains(one.getKey().role()) && !AcmeSecrets.isWildcard(one.getKey()))))
                 .map(Map.Entry::getKey)
                 .toList();
         var pausedUntil = stored.values().stream()

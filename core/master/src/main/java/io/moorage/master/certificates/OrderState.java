@@ -73,6 +73,10 @@ record OrderState(
                 failure.allHosts());
     }
 
+    OrderState withError(String text) {
+        return new OrderState(held, directory, attemptedAt, failures, text, retryAfter, pausesAll);
+    }
+
     Instant nextOrderAt(String service, Instant now) {
         var renewal = held.filter(one -> one.directory().equals(service) && !isFuture(one.obtainedAt(), now))
                 .map(Held::renewAt)

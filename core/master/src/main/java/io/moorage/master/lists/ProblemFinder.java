@@ -103,7 +103,7 @@ final class ProblemFinder {
         troubles.forEach(one -> problems.add(new Problem(
                 one.certificate().state().equals("expiring"),
                 "certificate",
-                new Subject(Subject.Type.WORKLOAD, one.app(), one.kind()),
+                one.subject(),
                 "Host name '%s' needs a new certificate"
                         .formatted(one.certificate().host()),
                 one.certificate().message())));

@@ -2,6 +2,8 @@ package io.moorage.master.settings;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.master.acme.DnsAddress;
+import io.moorage.master.acme.TsigKey;
 import io.moorage.master.backup.BackupSchedule;
 import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.outbound.OperatorWebhook;
@@ -65,6 +67,36 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             SettingType.CERTIFICATES,
             "those of the host",
             "PEM certificates to trust for connections to the ACME service");
+
+    static final Setting<List<String>> ACME_WILDCARDS = new Setting<>(
+            "acme-wildcards",
+            SettingType.WILDCARDS,
+            "none",
+            "order these wildcard certificates by DNS challenge, for all routes that they cover");
+
+    static final Setting<String> ACME_DNS_COMMAND = new Setting<>(
+            "acme-dns-command",
+            SettingType.PROGRAM,
+            "none",
+            "the leader runs this with 'present NAME VALUE' and 'cleanup NAME VALUE' for a challenge's TXT record");
+
+    static final Setting<DnsAddress> ACME_DNS_SERVER = new Setting<>(
+            "acme-dns-server", SettingType.DNS_SERVER, "none", "send the TXT records to this server by RFC 2136");
+
+    static final Setting<TsigKey> ACME_DNS_KEY =
+            new Setting<>("acme-dns-key", SettingType.TSIG_KEY, "none", "the TSIG key for that server");
+
+    static final Setting<DnsAddress> ACME_DNS_RESOLVER = new Setting<>(
+            "acme-dns-resolver",
+            SettingType.DNS_SERVER,
+            "those of the host",
+            "finds a challenge's CNAME, zone and name servers; it must see the same zones as the ACME service");
+
+    static final Setting<Duration> ACME_DNS_WAIT = new Setting<>(
+            "acme-dns-wait",
+            SettingType.time(Duration.ofHours(1)),
+            "10m",
+            "how long the zone's name servers may take to get a TXT record");
 
     static final Setting<Boolean> RENEW_EXPIRED = new Setting<>(
             "renew-expired-certificates",
@@ -247,6 +279,12 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             ACME_DIRECTORY,
             ACME_EMAIL,
             ACME_CA,
+            ACME_WILDCARDS,
+            ACME_DNS_COMMAND,
+            ACME_DNS_SERVER,
+            ACME_DNS_KEY,
+            ACME_DNS_RESOLVER,
+            ACME_DNS_WAIT,
             RENEW_EXPIRED,
             ROOT_SUBMISSIONS,
             ROLES,
@@ -296,7 +334,7 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
     }
 
     public boolean isSecret() {
-        return equals(ALERT_WEBHOOK) || equals(OIDC_CLIENT_SECRET) || equals(STORE_SETTINGS);
+        return equals(ALERT_WEBHOOK) || equals(OIDC_CLIENT_SECRET) || equals(STORE_SETTINGS) || equals(ACME_DNS_KEY);
     }
 
     /** Throws {@link IllegalArgumentException} for an invalid value, without repeating it. */

@@ -2,6 +2,8 @@ package io.moorage.master.settings;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.master.acme.DnsAddress;
+import io.moorage.master.acme.TsigKey;
 import io.moorage.master.identity.OidcConfig;
 import io.moorage.master.outbound.OperatorWebhook;
 import io.moorage.trust.Pem;
@@ -65,6 +67,23 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
 
     static final SettingType<String> EMAIL =
             text("ADDRESS", "one address, such as ops@example.org", "[\\w.+'=-]+@[\\w.-]+");
+
+    /** A domain leaves room for {@code _acme-challenge} in a DNS name. */
+    static final SettingType<List<String>> WILDCARDS = list(
+            "*.DOMAIN",
+            "names such as *.preview.example.org",
+            name -> Optional.of(name.toLowerCase(Locale.ROOT))
+                    .filter(lower -> lower.length() <= 239
+                            && lower.matches("\\*(\\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?){2,}")));
+
+    static final SettingType<String> PROGRAM =
+            text("PROGRAM", "an absolute path without spaces or arguments", "/[^\\s\\p{Cntrl}]+");
+
+    static final SettingType<DnsAddress> DNS_SERVER =
+            new SettingType<>("HOST[:PORT]", "HOST, HOST:PORT or [IPV6]:PORT", DnsAddress::parse);
+
+    static final SettingType<TsigKey> TSIG_KEY = new SettingType<>(
+            FILE, "the output of tsig-keygen, or ALGORITHM:NAME:BASE64, with hmac-sha1 to hmac-sha512", TsigKey::parse);
 
     static final SettingType<List<Role>> ROLES = list("ROLE", "role names", name -> Optional.of(new Role(name)));
 

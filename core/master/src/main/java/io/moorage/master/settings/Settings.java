@@ -4,6 +4,11 @@ import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.engine.EngineConfig;
 import io.moorage.master.acme.AcmeConfig;
+import io.moorage.master.acme.DnsChallenge;
+import io.moorage.master.acme.DnsCommand;
+import io.moorage.master.acme.DnsLookup;
+import io.moorage.master.acme.DnsPublisher;
+import io.moorage.master.acme.DnsUpdate;
 import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.alerts.AlertConfig;
 import io.moorage.master.backup.BackupSchedule;
@@ -35,6 +40,7 @@ import java.util.stream.Collectors;
 public final class Settings {
     private static final int PINGS_MIN = 2;
     private static final int PINGS_MAX = 1_000;
+    private static final int WILDCARDS_MAX = 20;
 
     private final Map<String, String> texts;
     private final Set<String> unreadable;
@@ -75,6 +81,18 @@ public final class Settings {
         }
         if (isSet(Setting.OIDC_ISSUER) && !hasClusterSecret && !authenticates(Setting.AUTHENTICATE_CHANGES)) {
             found.add("'oidc-issuer' needs --cluster-secret or --authenticate.");
+        }
+        if (wildcards().size() > WILDCARDS_MAX) {
+            found.add("'acme-wildcards' can have at most %d names.".formatted(WILDCARDS_MAX));
+        }
+        if (isSet(Setting.ACME_WILDCARDS) && !isSet(Setting.ACME_DNS_COMMAND) && !isSet(Setting.ACME_DNS_SERVER)) {
+            found.add("'acme-wildcards' needs 'acme-dns-command' or 'acme-dns-server'.");
+        }
+        if (isSet(Setting.ACME_DNS_COMMAND) && isSet(Setting.ACME_DNS_SERVER)) {
+            found.add("Only one of 'acme-dns-command' and 'acme-dns-server' can be set.");
+        }
+        if (isSet(Setting.ACME_DNS_SERVER) && !isSet(Setting.ACME_DNS_KEY)) {
+            found.add("'acme-dns-server' needs 'acme-dns-key'.");
         }
         return found;
     }
@@ -191,7 +209,26 @@ public final class Settings {
     public Optional<AcmeConfig> acme() {
         return find(Setting.ACME_DIRECTORY)
                 .map(url -> new AcmeConfig(
-                        url, find(Setting.ACME_EMAIL), find(Setting.ACME_CA).orElse(List.of())));
+                        url,
+                        find(Setting.ACME_EMAIL),
+                        find(Setting.ACME_CA).orElse(List.of()),
+                        wildcards(),
+                        dnsChallenge()));
+    }
+
+    private List<String> wildcards() {
+        return find(Setting.ACME_WILDCARDS).orElse(List.of()).stream()
+                .distinct()
+                .toList();
+    }
+
+    private Optional<DnsChallenge> dnsChallenge() {
+        return find(Setting.ACME_DNS_COMMAND)
+                .<DnsPublisher>map(program -> new DnsCommand(program, DnsCommand.TIMEOUT))
+                .or(() -> find(Setting.ACME_DNS_SERVER)
+                        .flatMap(server -> find(Setting.ACME_DNS_KEY).map(key -> new DnsUpdate(server, key))))
+                .map(publisher -> new DnsChallenge(
+                        publisher, new DnsLookup(find(Setting.ACME_DNS_RESOLVER)), get(Setting.ACME_DNS_WAIT)));
     }
 
     public boolean renewsExpired() {

@@ -169,6 +169,11 @@ public final class SettingsFeature implements Feature {
         if (changed.contains(Setting.ALLOW_HTTP.name())) {
             notes.add("A plugin that checks its own destinations learns the new ones with 'moor plugin restart'.");
         }
+        if (changed.contains(Setting.ACME_WILDCARDS.name())
+                && after.text(Setting.ACME_WILDCARDS).isPresent()
+                && after.acme().isEmpty()) {
+            notes.add("The wildcards are ordered once 'acme-directory' is set.");
+        }
         return notes;
     }
 

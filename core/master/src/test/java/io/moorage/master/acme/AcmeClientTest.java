@@ -82,7 +82,7 @@ class AcmeClientTest {
                     "{'type':'urn:ietf:params:acme:error:%s','detail':'not now'}".formatted(type));
         });
         var client = new AcmeClient(
-                new AcmeConfig(URI.create(url + "/"), Optional.empty(), List.of()),
+                new AcmeConfig(URI.create(url + "/"), Optional.empty(), List.of(), List.of(), Optional.empty()),
                 new AcmeChallenges(System::nanoTime));
 
         assertThat(client.order("a.test", Role.DEFAULT, account))

@@ -3,12 +3,14 @@ package io.moorage.master.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
+import io.moorage.engine.change.SecretId;
 import io.moorage.master.acme.AcmeClient;
 import io.moorage.testing.TestCertificate;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,6 +108,25 @@ class OrderPlanTest {
         assertThat(plan.excess()).hasSize(1);
         assertThat(plan.due()).hasSize(OrderPlan.HOSTS_PER_ROLE_MAX).contains(blue);
         assertThat(plan.unused()).containsExactly(A.secret());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"red/env.shop.pr-", "env.shop.pr-"})
+    void shouldFreeTheRoomOfRemovedPreviewsButKeepWildcards(String role) {
+        var stored = new HashMap<SecretId, OrderState>();
+        IntStream.range(0, OrderPlan.HOSTS_PER_ROLE_MAX)
+                .forEach(i -> stored.put(host(i + ".test", role + i).secret(), VALID));
+        var removed = host("a.removed.test", role + 0).wildcard();
+        stored.put(removed.secret(), VALID);
+        var wildcard = host("a.preview.test", role + 0).wildcard();
+        var hosts = List.of(wildcard, host("new.test", role + 999));
+
+        var plan = OrderPlan.of(hosts, stored, CA, NOW);
+        assertThat(plan.due()).containsExactly(wildcard);
+        assertThat(plan.unused()).hasSize(OrderPlan.HOSTS_PER_ROLE_MAX).doesNotContain(removed.secret());
+
+        plan.unused().forEach(stored::remove);
+        assertThat(OrderPlan.of(hosts, stored, CA, NOW).due()).isEqualTo(hosts);
     }
 
     @Test

@@ -37,6 +37,7 @@ public final class AcmeApi {
             List<AcmeCertificate> certificates) {}
 
     public record AcmeCertificate(
+            @Field("A host name, or `*.DOMAIN` for a wildcard and all routes that it covers.")
             String host,
 
             @Field(oneOf = {"pending", "valid", "failing", "expiring"})
