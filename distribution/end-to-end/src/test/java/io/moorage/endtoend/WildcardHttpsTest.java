@@ -81,7 +81,7 @@ class WildcardHttpsTest {
         startMaster();
         failAndRestartWithACommand();
         startIngresses();
-        team.output("moor run --timeout 200 preview.yaml");
+        team.output("moor run --detach preview.yaml");
         INGRESSES.forEach(ingress -> team.await(curl(ingress, PREVIEW), "cert's \"" + WILDCARD, " 503"));
         assertThat(team.output("moor describe /shop/web-pr-7"))
                 .contains("The automatic certificate of '%s' expires".formatted(WILDCARD));
@@ -98,16 +98,14 @@ class WildcardHttpsTest {
 
     /** No ingress runs yet. A new leader knows the record of the interrupted order only from the stored state. */
     private void failAndRestartWithACommand() throws Exception {
+        operator.output("moor run --detach blue.yaml");
         operator.output("touch fail; moor settings set 'acme-wildcards=%s' acme-dns-resolver=%s acme-dns-command=%s"
                 .formatted(WILDCARD, knot.address(), home.resolve("dns")));
-        operator.output("moor run --timeout 200 blue.yaml");
-        operator.await(api("acme"), "\"failures\":1");
+        operator.await(api("acme"), "exited with status 3", "token k4711 is over its quota");
         operator.output("touch hang; rm fail");
-        assertThat(operator.output(api("acme"))).contains("exited with status 3", "token k4711 is over its quota");
         var blue = withToken("bob --role blue");
         for (var list : List.of("acme", "certificates")) {
-            assertThat(blue.output(api(list)))
-                    .contains(WILDCARD, "an operator can see the cause")
+            assertThat(blue.await(api(list), WILDCARD, "an operator can see the cause"))
                     .doesNotContain("k4711");
         }
 

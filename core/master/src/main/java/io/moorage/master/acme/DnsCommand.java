@@ -3,13 +3,14 @@ package io.moorage.master.acme;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Changes a zone by running {@code PROGRAM present|cleanup NAME VALUE} without a shell, like lego's provider {@code exec}.
- * Only an administrator can name the program, as for the plugins that the setting {@code trust} lets start programs.
+ * Only an administrator can name the program, as for the node provider {@code command}.
  */
 public record DnsCommand(String program, Duration timeout) implements DnsPublisher {
     public static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -59,12 +60,16 @@ public record DnsCommand(String program, Duration timeout) implements DnsPublish
         var builder = new ProcessBuilder(program, action, record.name(), record.value()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("MOOR"));
         try {
+            var problem = ProgramOwnership.problem(Path.of(program));
+            if (problem.isPresent()) {
+                throw new DnsException("the program '%s' %s".formatted(program, problem.get()));
+            }
             var process = builder.start();
             process.getOutputStream().close();
             return process;
         } catch (IOException e) {
             throw new DnsException(
-                    "%s. Install the program of 'acme-dns-command' on every master".formatted(e.getMessage()), e);
+                    "the program of 'acme-dns-command' did not start (%s). Install it on every master".formatted(e), e);
         }
     }
 

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DnsCommandTest {
     private static final TxtRecord RECORD = new TxtRecord("_acme-challenge.a.test.", "-a $HOME;b");
@@ -61,6 +63,16 @@ class DnsCommandTest {
         var command = new DnsCommand(home.resolve("absent").toString(), Await.TIMEOUT);
 
         assertThatThrownBy(() -> command.add(RECORD, UNUSED)).hasMessageContainingAll("absent", "on every master");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dns, rwxrwx---, chmod go-w", "., rwxrwxrwx, chmod o-w"})
+    void shouldNotRunAProgramThatOthersCanChange(String path, String mode, String advice) throws Exception {
+        var command = script("touch \"$0.ran\"", Await.TIMEOUT);
+        Files.setPosixFilePermissions(home.resolve(path), PosixFilePermissions.fromString(mode));
+
+        assertThatThrownBy(() -> command.add(RECORD, UNUSED)).hasMessageContaining(advice);
+        assertThat(home.resolve("dns.ran")).doesNotExist();
     }
 
     private DnsCommand script(String body, Duration timeout) throws IOException {
