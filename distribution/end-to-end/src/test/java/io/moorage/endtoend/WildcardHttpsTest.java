@@ -81,7 +81,7 @@ class WildcardHttpsTest {
         startMaster();
         failAndRestartWithACommand();
         startIngresses();
-        team.output("moor run --detach preview.yaml");
+        create(team, "preview.yaml");
         INGRESSES.forEach(ingress -> team.await(curl(ingress, PREVIEW), "cert's \"" + WILDCARD, " 503"));
         assertThat(team.output("moor describe /shop/web-pr-7"))
                 .contains("The automatic certificate of '%s' expires".formatted(WILDCARD));
@@ -98,7 +98,7 @@ class WildcardHttpsTest {
 
     /** No ingress runs yet. A new leader knows the record of the interrupted order only from the stored state. */
     private void failAndRestartWithACommand() throws Exception {
-        operator.output("moor run --detach blue.yaml");
+        create(operator, "blue.yaml");
         operator.output("touch fail; moor settings set 'acme-wildcards=%s' acme-dns-resolver=%s acme-dns-command=%s"
                 .formatted(WILDCARD, knot.address(), home.resolve("dns")));
         operator.await(api("acme"), "exited with status 3", "token k4711 is over its quota");
@@ -138,8 +138,8 @@ class WildcardHttpsTest {
         var change = "{\"unset\": [\"acme-dns-command\"], \"set\": {\"acme-dns-server\": \"%s\", \"acme-dns-key\": \"%s\"}}";
         operator.output("%s -f -d '%s'"
                 .formatted(api("settings"), change.formatted(knot.address(), "hmac-sha256:acme:d3Jvbmc=")));
-        var problems = operator.await(api("lists/problems"), "'%s' needs a new certificate".formatted(WILDCARD));
-        assertThat(problems).contains("BADSIG").containsOnlyOnce("needs a new certificate");
+        var problems = operator.await(api("lists/problems"), "'%s' needs a new certificate".formatted(WILDCARD), "BADSIG");
+        assertThat(problems).containsOnlyOnce("needs a new certificate");
         assertThat(team.output(api("lists/problems"))).contains(WILDCARD).doesNotContain("BADSIG");
 
         pebble.restart(Duration.ofDays(90));
@@ -220,6 +220,11 @@ class WildcardHttpsTest {
                 "proxy",
                 "env -u MOOR_TOKEN moor proxy --service-ports none"
                         + flags.formatted(INGRESSES.getFirst(), http, https)));
+    }
+
+    /** The command also reports that the cluster has no agent. */
+    private static void create(TestHost caller, String file) {
+        assertThat(caller.run("moor run --detach " + file).output()).contains("Created service");
     }
 
     private TestHost withToken(String arguments) {
