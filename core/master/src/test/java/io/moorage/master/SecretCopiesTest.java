@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Copies of a secret between the environments of an application. */
+/** Copies of a secret between the environments of an application, and secrets that are derived from another. */
 class SecretCopiesTest {
     private static final String ROOT = "/moorage/v1";
     private static final String STAGING = "red/env.shop.staging";
@@ -68,6 +68,20 @@ class SecretCopiesTest {
         set(ops, "db/pw", to, "new");
         assertThat(version("db/pw", to)).isEqualTo(2);
         assertThat(version("db/pw", from)).isEqualTo(3);
+    }
+
+    @Test
+    void shouldDeriveAValueOnlyFromASecretOfTheSameRoleThatTheCallerManages() {
+        set(ops, "seed", STAGING, "key");
+        var body = "{\"derived\": {\"from\": \"seed\", \"label\": \"app-1\", \"template\": \"a:{}@b\"}}";
+        var path = ROOT + "/secrets/url?role=";
+
+        assertThat(ops.ask("PUT", path + STAGING, body).statusCode()).isEqualTo(200);
+        set(ops, "url", STAGING, "a:2fcfd0f60bc9713eb1f30080ae50dfd5cf82a1790751f4abf6116fccecda6e2f@b");
+
+        assertThat(version("url", STAGING)).as("the same value adds no version").isEqualTo(1);
+        assertThat(ops.ask("PUT", path + "red/env.shop.other", body).statusCode()).isEqualTo(409);
+        assertThat(tokenFor("blue").ask("PUT", path + STAGING, body).statusCode()).isEqualTo(403);
     }
 
     @Test

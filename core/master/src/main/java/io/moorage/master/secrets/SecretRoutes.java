@@ -28,6 +28,12 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Comparator;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -170,7 +176,31 @@ public record SecretRoutes(
     private void set(RoutingContext context, JsonNode json) {
         // The ID comes first, so that the audit log also has that of an invalid request.
         var id = id(context);
-        set(context, id, value(RecordReader.REQUEST.read(json, SecretApi.SecretValue.class)));
+        var body = RecordReader.REQUEST.read(json, SecretApi.SecretValue.class);
+        if (Stream.of(body.value(), body.base64(), body.derived()).filter(Optional::isPresent).count() != 1) {
+            throw new IllegalArgumentException("The request body must have one of 'value', 'base64' and 'derived'.");
+        }
+        set(context, id, sized(body.derived().map(derived -> derive(context, id, derived)).orElseGet(() -> value(body))));
+    }
+
+    /** Lets an operator, which can read no secret, publish a password that its tasks compute too. */
+    private Blob derive(RoutingContext context, SecretId id, SecretApi.DerivedSecret derived) {
+        var source = new SecretId(id.role(), derived.from());
+        if (!master.authority().managesSecrets(Caller.of(context), id.role())) {
+            throw new HttpException(403, "You may not manage the secrets of role '%s'.".formatted(id.role().value()));
+        }
+        var key = Optional.ofNullable(master.loop().published().state().decided().secrets().get(source))
+                .flatMap(secrets.cipher()::decrypt)
+                .orElseThrow(() -> new HttpException(
+                        409, "Cannot derive %s: %s does not exist, or this master lacks its key.".formatted(id, source)));
+        try {
+            var mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key.toBytes(), mac.getAlgorithm()));
+            var digest = mac.doFinal(derived.label().getBytes(StandardCharsets.UTF_8));
+            return Blob.utf8(derived.template().replace("{}", HexFormat.of().formatHex(digest)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private void set(RoutingContext context, SecretId id, Blob value) {
@@ -231,18 +261,17 @@ public record SecretRoutes(
     }
 
     private static Blob value(SecretApi.SecretValue body) {
-        if (body.value().isPresent() == body.base64().isPresent()) {
-            throw new IllegalArgumentException("The request body must have one string, either 'value' or 'base64'.");
-        }
-        Blob value;
         try {
-            value = body.value()
+            return body.value()
                     .map(Blob::utf8)
                     .orElseGet(() ->
                             Blob.of(Base64.getDecoder().decode(body.base64().orElseThrow())));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("Field 'base64' is not valid base64.", e);
         }
+    }
+
+    private static Blob sized(Blob value) {
         if (value.length() == 0 || value.length() > SecretStore.VALUE_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "The value must have 1 to %d bytes.".formatted(SecretStore.VALUE_BYTES_MAX));

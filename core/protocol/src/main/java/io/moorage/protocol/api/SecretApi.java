@@ -114,8 +114,19 @@ public final class SecretApi {
     public record SecretWait(String name, String role, String frameworkId, String message, int tasks) {}
 
     public record SecretValue(
-            @Field("Required unless `base64` is given.") Optional<String> value, Optional<String> base64)
-            implements Confidential {}
+            @Field("Required unless `base64` or `derived` is given.") Optional<String> value,
+            Optional<String> base64,
+            Optional<DerivedSecret> derived)
+            implements Confidential {
+        public SecretValue(Optional<String> value, Optional<String> base64) {
+            this(value, base64, Optional.empty());
+        }
+    }
+
+    public record DerivedSecret(
+            @Field("A secret of the same role, which is the key of an HMAC-SHA256.") String from,
+            @Field("The message of that HMAC.") String label,
+            @Field("The value, in which `{}` stands for the HMAC in hexadecimal.") String template) {}
 
     private SecretApi() {}
 }

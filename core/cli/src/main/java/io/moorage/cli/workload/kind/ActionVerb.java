@@ -3,6 +3,12 @@ package io.moorage.cli.workload.kind;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
+import io.moorage.cli.tasks.client.ExecSession;
+import io.moorage.cli.text.TerminalText;
+import java.util.Map;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -35,7 +41,7 @@ public final class ActionVerb extends AskingVerb {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION")
     private Optional<String> action = Optional.empty();
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "followed by any --PARAMETER VALUE")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "followed by any --PARAMETER VALUE, and after '--' by a session's arguments")
     private Optional<String> id = Optional.empty();
 
     @Option(names = "--yes", description = "accept the action's consequence")
@@ -46,6 +52,8 @@ public final class ActionVerb extends AskingVerb {
 
     @Unmatched
     private List<String> parameters = new ArrayList<>();
+
+    private Optional<Integer> sessionExitCode = Optional.empty();
 
     /** @param unknownCommand the error if no master knows the kind */
     public ActionVerb(Surroundings surroundings, String kindName, Supplier<FailedException> unknownCommand) {
@@ -79,8 +87,44 @@ public final class ActionVerb extends AskingVerb {
                                         .valueStream()
                                         .map(one -> one.path("name").asText())
                                         .collect(Collectors.joining(", ")))));
-        actions.run(this, action.get(), arguments(chosen.at("/schema/properties")), options, yes);
+        var all = surroundings().arguments();
+        var passed = all.contains("--") ? all.subList(all.indexOf("--") + 1, all.size()) : List.<String>of();
+        var words = parameters.subList(0, Math.max(0, parameters.size() - passed.size()));
+        var run = actions.perform(this, action.get(), arguments(words, chosen.at("/schema/properties")), options, yes);
+        var task = run.path("output").optional(Actions.SESSION_TASK);
+        if (task.isPresent()) {
+            sessionExitCode = Optional.of(openSession(actions, task.get().asText(), passed));
+        } else {
+            if (!passed.isEmpty()) {
+                warn("The action ignores the arguments after '--'.");
+            }
+            answer(run);
+        }
         return ExitCode.OK;
+    }
+
+    /** The task's own file says what runs, so that a plugin cannot have a user run its command in another's task. */
+    private int openSession(Actions actions, String task, List<String> passed) throws InterruptedException {
+        var sandbox = actions.kind().find(actions.id()).stream()
+                .flatMap(report -> report.running().stream())
+                .filter(running -> running.taskId().equals(task))
+                .findFirst()
+                .orElseThrow(() -> FailedException.refused(
+                        "Cannot enter task '%s'.".formatted(task), "It has just stopped.", "Run the command again."));
+        var command = new ArrayList<>(
+                List.of("sh", "-c", "cd \"$MESOS_SANDBOX\" && exec sh \"actions/$0\" \"$@\"", action.orElseThrow()));
+        command.addAll(passed);
+        boolean terminal = TerminalText.readsKeyboard() && TerminalText.showsOutput();
+        return new ExecSession(command, Map.of(), true, terminal)
+                .run(
+                        surroundings(),
+                        master(),
+                        () -> new TaskKey(new FrameworkId(sandbox.frameworkId()), new TaskId(task)));
+    }
+
+    @Override
+    protected int processExitCode(ExitCode result) {
+        return sessionExitCode.orElseGet(() -> super.processExitCode(result));
     }
 
     /** Returns the ID that the text abbreviates, or else the text. */
@@ -129,9 +173,9 @@ public final class ActionVerb extends AskingVerb {
     }
 
     /** A parameter without a value is true. The master checks names and values. */
-    private ObjectNode arguments(JsonNode schemas) {
+    private ObjectNode arguments(List<String> given, JsonNode schemas) {
         var arguments = Json.object();
-        var words = new ArrayDeque<>(parameters);
+        var words = new ArrayDeque<>(given);
         while (!words.isEmpty()) {
             var word = words.remove();
             if (!word.startsWith("--")) {

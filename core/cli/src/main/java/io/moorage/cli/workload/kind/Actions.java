@@ -8,6 +8,9 @@ import io.moorage.cli.command.Verb;
 
 /** The actions that a kind declares for one workload. {@code restart}, {@code kill}, {@code pause} and {@code rollback} are among them. */
 public record Actions(KindClient kind, String id) {
+    /** The field of an action's output with the task in which the user's session continues. */
+    static final String SESSION_TASK = "sessionTask";
+
     /** Returns the actions of a workload, or fails if none has the name of this command. */
     public static Actions supporting(MasterClient master, Workload workload, String command) {
         if (!(workload instanceof SingleTask)) {
@@ -68,6 +71,9 @@ public record Actions(KindClient kind, String id) {
             release.requireSuccess();
             verb.say(release.result());
             ((ObjectNode) run).set("release", release.json());
+            return run;
+        }
+        if (output.has(SESSION_TASK)) {
             return run;
         }
         var message = run.path("message").asText();
