@@ -28,6 +28,7 @@ final class MemberService {
         var service = JsonText.object().put("instances", postgres.instances()).put("command", "exec sh member.sh run");
         addScript(service, "member.sh");
         Backups.configure(postgres, context, service);
+        Credentials.configure(service);
         return service;
     }
 
