@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code moor bench ingress}. */
 @Command(
         name = "ingress",
-        description = "Compare the proxy's request rate and latency with HAProxy's. Needs haproxy, nginx and wrk.")
+        description = "Compare the proxy's request rate and latency with HAProxy's. Needs haproxy, nginx, wrk and h2load.")
 final class IngressCommand extends BenchCommand.WithData {
     /** Lets the proxy's token read the key for HTTPS. */
     private static final String KEY_RULE = """
@@ -26,7 +26,7 @@ final class IngressCommand extends BenchCommand.WithData {
             names = "--connections",
             paramLabel = "N",
             defaultValue = "64",
-            description = "open connections (default: 64)")
+            description = "open connections, or streams of HTTP/2 (default: 64)")
     private int connections;
 
     @Override

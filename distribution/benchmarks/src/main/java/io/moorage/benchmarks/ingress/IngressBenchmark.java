@@ -30,17 +30,17 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
     private static final Duration START_MAX = Duration.ofSeconds(60);
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(50);
     private static final int WARM_UP_ROUNDS = 6;
-    private static final List<Mode> MODES = List.of(
-            new Mode("Http", "HTTP", false, true),
-            new Mode("Https", "HTTPS", true, true),
-            new Mode("HttpsReconnect", "HTTPS, one request per connection", true, false));
 
     private final BenchMaster master;
     private final Report report;
     private final IngressServers servers;
     private final List<Process> processes = new ArrayList<>();
 
-    private record Mode(String field, String title, boolean tls, boolean keepAlive) {}
+    private record Mode(String field, String title, boolean tls, Load load) {}
+
+    private interface Load {
+        Wrk.Result run(String url) throws IOException, InterruptedException;
+    }
 
     private record Proxy(String name, Process process, int httpPort, int httpsPort) {}
 
@@ -53,6 +53,13 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
     }
 
     public void measure(Wrk wrk, int rounds) throws Exception {
+        var h2load = new H2load(wrk.connections(), wrk.seconds(), servers.log("h2load"));
+        var modes = List.of(
+                new Mode("Http", "HTTP", false, url -> wrk.run(url, true)),
+                new Mode("Https", "HTTPS", true, url -> wrk.run(url, true)),
+                new Mode("HttpsReconnect", "HTTPS, one request per connection", true, url -> wrk.run(url, false)),
+                new Mode("Http2", "HTTP/2 with TLS", true, h2load::run));
+        report.put("h2load", H2load.version());
         int backendPort = BenchMaster.freePort();
         var certificate = IngressServers.certificate();
         awaitPort("nginx", started(servers.nginx(backendPort)), backendPort);
@@ -63,8 +70,8 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
             deploy(certificate);
             var own = startProxy();
             var peer = startHaproxy(backendPort, certificate);
-            for (var mode : MODES) {
-                compare(mode, own, peer, wrk, rounds);
+            for (var mode : modes) {
+                compare(mode, own, peer, rounds);
             }
             report.single(
                     "proxyResidentMib",
@@ -116,23 +123,23 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
         return new Proxy("haproxy", process, http, https);
     }
 
-    private void compare(Mode mode, Proxy own, Proxy peer, Wrk wrk, int rounds) throws Exception {
+    private void compare(Mode mode, Proxy own, Proxy peer, int rounds) throws Exception {
         for (int round = 0; round < WARM_UP_ROUNDS; round++) {
-            run(mode, own, wrk);
+            run(mode, own);
         }
-        run(mode, peer, wrk);
+        run(mode, peer);
         var ownRuns = new ArrayList<Run>();
         var peerRuns = new ArrayList<Run>();
         for (int round = 1; round <= rounds; round++) {
-            ownRuns.add(run(mode, own, wrk));
-            peerRuns.add(run(mode, peer, wrk));
+            ownRuns.add(run(mode, own));
+            peerRuns.add(run(mode, peer));
             report.progress(mode.title(), round, rounds);
         }
         double ratio = summarize(mode, own, ownRuns) / summarize(mode, peer, peerRuns);
         report.single("rateRatio" + mode.field(), mode.title() + ": rate of proxy / haproxy", ratio, "");
     }
 
-    private static Run run(Mode mode, Proxy proxy, Wrk wrk) throws IOException, InterruptedException {
+    private static Run run(Mode mode, Proxy proxy) throws IOException, InterruptedException {
         var figures = new ProcessFigures(proxy.process().pid());
         var url = "%s://%s:%d/"
                 .formatted(
@@ -140,7 +147,7 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
                         IngressServers.HOST,
                         mode.tls() ? proxy.httpsPort() : proxy.httpPort());
         double before = figures.cpuSeconds();
-        var result = wrk.run(url, mode.keepAlive());
+        var result = mode.load().run(url);
         return new Run(result, (figures.cpuSeconds() - before) * 1e6 / Math.max(1, result.requests()));
     }
 

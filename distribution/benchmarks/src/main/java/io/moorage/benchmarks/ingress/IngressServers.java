@@ -106,7 +106,7 @@ public record IngressServers(Path directory) {
                   timeout server 300s
                 frontend ingress
                   bind 127.0.0.1:%d
-                  bind 127.0.0.1:%d ssl crt "%s" strict-sni curves X25519
+                  bind 127.0.0.1:%d ssl crt "%s" strict-sni curves X25519 alpn h2,http/1.1
                   option forwardfor
                   http-request set-header X-Forwarded-Proto %%[ssl_fc,iif(https,http)]
                   use_backend app if { req.hdr(host),field(1,:) -i %s }
