@@ -27,6 +27,7 @@ TABLE
   [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables nftables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
 postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the tests of databases)
+patroni    | patroni_there    | postgresql patroni etcd-server etcd-client python3-etcd curl | - | PostgreSQL with Patroni and etcd (for the kind postgres)
 nginx      | nginx_there      | nginx-light        | -             | nginx (for the example stack)
 mkfs       | mkfs_there       | btrfs-progs xfsprogs e2fsprogs | - | mkfs for btrfs, XFS and ext4 (for copies of volumes)
 moto       | moto_tools_there | python3-venv iproute2 | -          | Python with venv (to install moto, which imitates EC2)
@@ -49,6 +50,7 @@ postgres   | postgres_there   | postgresql         | -             | PostgreSQL 
 faketime   | faketime_there   | libfaketime e2fsprogs | -          | libfaketime with mkfs.ext4 (for stepped clocks and small disks)
 TABLE
   [ "${suite:-faults}" != faults ] || cat <<'TABLE'
+patroni    | patroni_there    | postgresql patroni etcd-server etcd-client python3-etcd curl | - | PostgreSQL with Patroni and etcd (for the kind postgres)
 wirefilter | wirefilter_there | vde-wirefilter vdeplug iproute2 iputils-ping | - | wirefilter with ping (for slow links)
 porcupine  | go_there         | -                  | -             | Go 1.27 or newer (to build the linearizability checker)
 TABLE
@@ -240,6 +242,7 @@ host_tools_there() { [ -x /usr/bin/python3 ] && hash dockerd docker ip iptables 
 redis_there() { hash redis-server redis-cli dig python3 curl 2>/dev/null; }
 nginx_there() { [ -x /usr/sbin/nginx ]; }
 socat_there() { command -v socat >/dev/null; }
+patroni_there() { postgres_there && hash patroni etcd etcdctl curl 2>/dev/null && /usr/bin/python3 -c 'import etcd' 2>/dev/null; }
 postgres_there() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null; }
 tzdata_there() { [ -f /usr/share/zoneinfo/Europe/Berlin ]; }
 shellcheck_there() { command -v shellcheck >/dev/null; }
@@ -310,7 +313,10 @@ meet_need() {
         if [ "$check" = redis_there ] && [ -z "$had_redis" ]; then
           { systemctl disable --now redis-server || service redis-server stop; } >/dev/null 2>&1 || true
         fi
-        if [ "$check" = postgres_there ]; then
+        if [ "$check" = patroni_there ]; then
+          { systemctl disable --now etcd patroni || service etcd stop; } >/dev/null 2>&1 || true
+        fi
+        if [ "$check" = postgres_there ] || [ "$check" = patroni_there ]; then
           { systemctl disable --now postgresql || service postgresql stop; } >/dev/null 2>&1 || true
         fi
         if [ "$check" = nginx_there ]; then

@@ -177,6 +177,14 @@ final class MultiHostCluster {
         agent.output("mv .moor destroyed; rm -rf destroyed");
     }
 
+    /** Sends a signal to all processes of a host, apart from its Docker engine. A second pass finds those that were just started. */
+    void signalAll(TestHost host, String signal) {
+        operator.output("""
+                for pass in 1 2; do
+                  ps -o pid=,comm= -p "$(ip netns pids %s | paste -sd, -)" | awk '$2 !~ /^(dockerd|containerd)/ {print $1}' | xargs -r kill -%s || true
+                done""".formatted(host.namespace().getFileName(), signal));
+    }
+
     /** Joins a spare host as an agent without Docker. */
     void join(TestHost spare, String flags) throws IOException {
         commands.put(
@@ -298,9 +306,14 @@ final class MultiHostCluster {
 
     /** Drops all packets between a host and the other masters and agents. Clients and the proxy still reach it. */
     void isolate(TestHost host) throws IOException, InterruptedException {
+        isolateExceptFrom(host, host);
+    }
+
+    /** Like {@link #isolate}, but one other host still reaches both sides. */
+    void isolateExceptFrom(TestHost host, TestHost bridge) throws IOException, InterruptedException {
         int number = hosts.indexOf(host);
         var others = IntStream.range(0, hosts.size())
-                .filter(other -> other != number)
+                .filter(other -> other != number && other != hosts.indexOf(bridge))
                 .boxed()
                 .toList();
         network.drop(List.of(number), others);
