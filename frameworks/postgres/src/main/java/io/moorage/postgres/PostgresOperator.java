@@ -2,10 +2,16 @@ package io.moorage.postgres;
 
 import io.moorage.workload.child.ChildInstance;
 import io.moorage.workload.kind.Action;
+import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.kind.Workload;
 import io.moorage.workload.operator.Context;
 import io.moorage.workload.operator.Operator;
+import io.moorage.workload.operator.OperatorHooks;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.pf4j.Extension;
 
@@ -14,22 +20,186 @@ import org.pf4j.Extension;
 public final class PostgresOperator extends Operator<Postgres, Status> {
     static final String KIND = "postgres";
 
+    private static final String SWITCHOVER = "switchover";
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final long LAG_ALERT_BYTES = 256L << 20;
+    private static final int EVENTS_MAX = 10;
+
     public PostgresOperator() {
         super(KIND, Postgres.class, Status.FIRST);
     }
 
     @Override
     protected List<Action> actions() {
-        return Stream.of(Credentials.ACTIONS, Backups.ACTIONS).flatMap(List::stream).toList();
+        var own = List.of(action(SWITCHOVER, "Make the synchronous standby the primary."));
+        return Stream.of(own, Credentials.ACTIONS, Backups.ACTIONS).flatMap(List::stream).toList();
+    }
+
+    @Override
+    protected OperatorHooks hooks() {
+        return new PostgresHooks();
     }
 
     @Override
     protected Status reconcile(Postgres postgres, Status status, Context context) {
-        context.child("service", context.id() + "/member", MemberService.of(postgres, context));
-        Optional<ChildInstance> primary = Optional.empty();
-        return new Status(
-                status.members(),
-                Credentials.advance(context, status.credentials(), primary, postgres.instances()),
-                Backups.advance(postgres, context, status.backups(), primary));
+        requireSameVersion(postgres, status, context);
+        var members = Members.of(context);
+        var primary = members.primary();
+        var systemId = primary.map(Report::systemId).orElse(status.systemId());
+        boolean switchesUser = status.switchesUser()
+                || (systemId.isEmpty() && members.reports().stream().anyMatch(report -> report.json().path("root").asBoolean()));
+        int count = members.count(postgres, status);
+        var service = context.child("service", MemberService.id(context), MemberService.of(postgres, count, switchesUser, context));
+        context.revert(service);
+        var described = IntStream.range(0, count).mapToObj(index -> members.describe(index, status, context.now())).toList();
+        publish(described, members, context);
+
+        var membership = new Membership(postgres, members, context);
+        if (systemId.isEmpty()) {
+            membership.found(count);
+        }
+        boolean configured = primary.map(membership::configure).orElse(true);
+        var switchover = switchover(status, members, context);
+        primary.ifPresent(current -> {
+            membership.grow(current);
+            if (configured) {
+                membership.shrink(current);
+            }
+            described.forEach(membership::rebuild);
+            if (switchover.isPresent() || current.instance().stop().isPresent() || current.index() >= postgres.instances()) {
+                membership.switchOver(current);
+            }
+        });
+
+        var instance = primary.map(Report::instance);
+        var committing = instance.filter(any -> configured && (count == 1 || members.sync().isPresent()));
+        var credentials = Credentials.advance(context, status.credentials(), committing, postgres.instances());
+        var backups = Backups.advance(postgres, context, status.backups(), instance);
+        var faults = Stream.concat(faults(described, systemId, context), Backups.faults(backups).stream()).toList();
+        var next = new Status(
+                systemId,
+                primary.map(report -> report.json().path("version").asInt()).orElse(status.version()),
+                switchesUser,
+                described,
+                switchover,
+                faults,
+                events(status, described, faults, context),
+                credentials,
+                backups);
+        setState(next, members, configured && count == postgres.instances(), context);
+        context.askAgainAfter(Duration.ofSeconds(2));
+        return next;
+    }
+
+    /** One member stops at a time, and the primary only as a standby. A member that does not work may stop to be repaired. */
+    @Override
+    protected List<ChildInstance> allowStops(List<ChildInstance> waiting, Status status, Context context) {
+        var members = Members.of(context);
+        int count = status.members().size();
+        boolean writable = members.sync().isPresent();
+        var harmless = waiting.stream()
+                .filter(one -> count == 1
+                        || status.systemId().isEmpty()
+                        || one.index().orElse(count) >= count
+                        || (!writable && isBroken(status.members().get(one.index().orElseThrow()), context)))
+                .toList();
+        return !harmless.isEmpty() || !writable || status.switchover().isPresent()
+                ? harmless
+                : waiting.stream()
+                        .filter(one -> !one.equals(members.primary().orElseThrow().instance()))
+                        .filter(one -> IntStream.range(0, count).allMatch(index -> members.works(index) || one.index().equals(Optional.of(index))))
+                        .limit(1)
+                        .toList();
+    }
+
+    private static boolean isBroken(Status.Member member, Context context) {
+        return member.is(Status.Member.STARTING, Status.Member.LOST) && context.now().isAfter(member.since().plus(PATIENCE));
+    }
+
+    private static void requireSameVersion(Postgres postgres, Status status, Context context) {
+        int wanted = postgres.version().orElse(status.version());
+        if (context.trial() && status.version() > 0 && wanted != status.version()) {
+            throw new RejectedException(409, """
+                    Cannot change postgres '%s' from version %d to %d: major versions cannot share data. Run a second database with \
+                    the new version, stop the writers, copy the data with 'pg_dump OLD_URL | psql NEW_URL', and give the \
+                    applications the new URL.""".formatted(context.id(), status.version(), wanted));
+        }
+    }
+
+    /** A member's own name does not depend on its health, because etcd's peers find each other by it. */
+    private static void publish(List<Status.Member> described, Members members, Context context) {
+        var primary = members.withRole(described, Status.Member.PRIMARY);
+        var replicas = members.withRole(described, Status.Member.SYNC, Status.Member.REPLICA);
+        context.publish("", MemberService.PORT, primary);
+        context.publish("replicas", MemberService.PORT, replicas.isEmpty() ? primary : replicas);
+        for (int index = 0; index < MemberService.MEMBERS_MAX; index++) {
+            var name = "m" + index;
+            var own = members.at(index);
+            context.publish(name, MemberService.PORT, own);
+            MemberService.PORTS.forEach((portName, port) -> context.publishPort(name, port, own, portName));
+        }
+    }
+
+    private static Optional<Status.Switchover> switchover(Status status, Members members, Context context) {
+        var primary = members.primary().map(Report::index);
+        var running = status.switchover().or(() -> status.members().stream()
+                .filter(member -> member.is(Status.Member.PRIMARY) && status.members().size() > 1)
+                .map(member -> new Status.Switchover(member.index(), context.now().plus(PATIENCE)))
+                .findFirst());
+        if (context.requested(SWITCHOVER).isEmpty()) {
+            return Optional.empty();
+        } else if (running.isEmpty() || context.now().isAfter(running.get().deadline())) {
+            var message = "Cannot switch over '%s': it needs a primary and a synchronous standby. See 'moor describe', or raise 'instances'.";
+            context.report(SWITCHOVER, Action.Result.failed(message.formatted(context.id())));
+            return Optional.empty();
+        } else if (primary.isPresent() && primary.get() != running.get().from()) {
+            context.report(SWITCHOVER, Action.Result.done("The primary is member %d.".formatted(primary.get())));
+            return Optional.empty();
+        }
+        return running;
+    }
+
+    /** The texts stay the same while a fault lasts, so that each is alerted once. */
+    private static Stream<String> faults(List<Status.Member> described, String systemId, Context context) {
+        var faults = Stream.<String>builder();
+        if (!systemId.isEmpty() && described.stream().allMatch(member -> member.is(Status.Member.LOST) || isBroken(member, context) || member.is(Status.Member.REPLICA))
+                && described.stream().anyMatch(member -> isBroken(member, context))) {
+            faults.add("There is no primary. It needs most members, among them the last primary or its synchronous standby.");
+        }
+        for (var member : described) {
+            if (member.is(Status.Member.LOST) && !systemId.isEmpty()) {
+                faults.add("Member %d is lost.".formatted(member.index()));
+            } else if (member.lagBytes() > LAG_ALERT_BYTES) {
+                faults.add("Member %d is more than %d MiB behind.".formatted(member.index(), LAG_ALERT_BYTES >> 20));
+            }
+        }
+        return faults.build();
+    }
+
+    private static List<Status.Event> events(Status status, List<Status.Member> described, List<String> faults, Context context) {
+        var events = new ArrayList<>(status.events());
+        described.stream()
+                .filter(member -> member.is(Status.Member.PRIMARY))
+                .map(member -> "has member %d as its primary".formatted(member.index()))
+                .filter(text -> status.events().stream().filter(old -> !old.fault()).limit(1).noneMatch(old -> old.text().equals(text)))
+                .forEach(text -> events.addFirst(new Status.Event(context.now(), text, false)));
+        faults.stream()
+                .filter(fault -> !status.faults().contains(fault))
+                .forEach(fault -> events.addFirst(new Status.Event(context.now(), fault, true)));
+        return events.stream().limit(EVENTS_MAX).toList();
+    }
+
+    private static void setState(Status status, Members members, boolean settled, Context context) {
+        var problem = members.reports().stream().flatMap(report -> report.problem(status.systemId()).stream()).findFirst();
+        var waiting = status.members().stream().filter(member -> member.is(Status.Member.STARTING, Status.Member.LOST)).findFirst();
+        if (problem.isPresent()) {
+            context.state(Workload.State.FAILED, problem.get());
+        } else if (waiting.isPresent()) {
+            context.state(Workload.State.STARTING, "Waiting for member %d.".formatted(waiting.get().index()));
+        } else if (members.withRole(status.members(), Status.Member.PRIMARY, Status.Member.SYNC).size() < Math.min(2, status.members().size())) {
+            context.state(Workload.State.STARTING, "Waiting for a primary and its synchronous standby.");
+        } else if (!settled || !Credentials.ready(status.credentials())) {
+            context.state(Workload.State.STARTING, "Configuring the database.");
+        }
     }
 }

@@ -236,6 +236,17 @@ public final class Context {
                 Optional.of(List.copyOf(routes)).filter(given -> !given.isEmpty())));
     }
 
+    /** Like {@link #publish(String, int, List)}, for the instances' port with this name. */
+    @Experimental(since = "0.6")
+    public void publishPort(String name, int port, List<ChildInstance> to, String portName) {
+        var targets = to.stream()
+                .flatMap(instance -> instance.ports().stream()
+                        .filter(own -> own.name().equals(portName))
+                        .map(own -> new ServiceAddresses.Address(instance.host(), own.number())))
+                .toList();
+        addresses.add(new OperatorOutput.Address(name, port, targets, Optional.empty()));
+    }
+
     /**
      * Runs a command in an instance, with its environment, for at most a minute. Repeat the call until it returns the outcome; the call
      * after that runs the command again. So does a failover, which the command must tolerate. A task runs one command at a time.

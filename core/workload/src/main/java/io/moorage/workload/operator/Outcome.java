@@ -1,6 +1,9 @@
 package io.moorage.workload.operator;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Stable;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
 import java.time.Instant;
 
 /**
@@ -14,5 +17,10 @@ import java.time.Instant;
 public record Outcome(int exitCode, String output, String error, Instant at) {
     public boolean succeeded() {
         return exitCode == 0;
+    }
+
+    /** Returns the output as JSON, or an empty object if it is none. */
+    public JsonNode json() {
+        return JsonText.parse(output) instanceof Parsed.Document(var json) ? json : JsonText.object();
     }
 }
