@@ -99,7 +99,12 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
         boolean followed = primary()
                 .map(primary -> primary.json().path("lag").has(primary.json().at("/voters/" + old.index()).asText()))
                 .orElse(true);
-        if (runs && followed && !old.is(Status.Member.STARTING) && !(old.is(Status.Member.PRIMARY) && primary().isPresent())) {
+        // A primary that only the masters cannot reach keeps its name.
+        boolean leads = old.is(Status.Member.PRIMARY)
+                && reports.stream().anyMatch(report -> report.json().path("leader").asText().startsWith("m" + old.index()));
+        if (leads && primary().isEmpty()) {
+            return old.role();
+        } else if (runs && followed && !old.is(Status.Member.STARTING) && !(old.is(Status.Member.PRIMARY) && primary().isPresent())) {
             return old.role();
         }
         boolean overdue = old.is(Status.Member.STARTING) && now.isAfter(old.since().plus(STARTING_MAX));

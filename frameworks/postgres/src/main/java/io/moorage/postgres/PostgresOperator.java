@@ -72,8 +72,9 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
         });
 
         var instance = primary.map(Report::instance);
-        var committing = instance.filter(any -> configured && (count == 1 || members.sync().isPresent()));
-        var credentials = Credentials.advance(context, status.credentials(), committing, postgres.instances());
+        // No application may log in to a new database before its commits are replicated.
+        var open = instance.filter(any -> Credentials.ready(status.credentials()) || (configured && (count == 1 || members.sync().isPresent())));
+        var credentials = Credentials.advance(context, status.credentials(), open, postgres.instances());
         var backups = Backups.advance(postgres, context, status.backups(), instance);
         var faults = Stream.concat(faults(described, systemId, context), Backups.faults(backups).stream()).toList();
         var next = new Status(

@@ -1,5 +1,5 @@
 """Keeps one member's etcd and Patroni running, also without a master. It writes report.json, and follows the operator's orders."""
-import base64, contextlib, glob, hmac, http.client, ipaddress, json, os, secrets, shlex, shutil, signal, ssl, subprocess, sys, tempfile, time
+import base64, contextlib, glob, hmac, http.client, json, os, secrets, shlex, shutil, signal, ssl, subprocess, sys, tempfile, time
 
 ENV = os.environ
 SANDBOX, VOLUME = os.getcwd(), os.path.realpath(ENV["VOLUME"])
@@ -57,16 +57,18 @@ def system_id():
 
 
 def certify(run):
-    """Creates the member's certificate. All members derive the same authority from the seed, so nothing must be distributed."""
+    """Creates the member's certificates. All members derive the same authority from the seed, so nothing must be distributed."""
     scalar = hmac.new(read("seed").encode(), b"authority", "sha256").hexdigest()
     with open(run + "/ca.der", "wb") as file:
         file.write(bytes.fromhex(f"30310201010420{scalar}a00a06082a8648ce3d030107"))
-    names = f"IP:127.0.0.1,IP:{ipaddress.ip_address(HOST)},DNS:m{INDEX}.{DOMAIN},DNS:{DOMAIN},DNS:replicas.{DOMAIN}"
-    write(run + "/leaf.ext", f"subjectAltName={names}\nextendedKeyUsage=serverAuth,clientAuth\nauthorityKeyIdentifier=keyid\n")
+    # Only etcd's peers get a host name. Patroni cannot read one without a library that Debian does not install with it.
+    for name, subject in dict(cert="IP:" + HOST, peer=f"DNS:m{INDEX}.{DOMAIN}").items():
+        write(f"{run}/{name}.ext", f"subjectAltName={subject}\nextendedKeyUsage=serverAuth,clientAuth\nauthorityKeyIdentifier=keyid\n")
+    sign = "x509 -req -in leaf.csr -CA ca.pem -CAkey ca.key -CAcreateserial -days 36500 -extfile {0}.ext -out {0}.pem"
     for command in ("ec -inform DER -in ca.der -out ca.key",
                     "req -x509 -key ca.key -subj /CN=members -addext keyUsage=keyCertSign -days 36500 -out ca.pem",
                     "req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -subj /CN=postgres -out leaf.csr",
-                    "x509 -req -in leaf.csr -CA ca.pem -CAkey ca.key -CAcreateserial -extfile leaf.ext -days 36500 -out cert.pem"):
+                    sign.format("cert"), sign.format("peer")):
         subprocess.run(["openssl", *command.split()], cwd=run, check=True, capture_output=True)
     os.remove(run + "/ca.der")
     os.remove(run + "/ca.key")
@@ -77,6 +79,7 @@ class Server:
 
     def __init__(self, run, host, port):
         context = ssl.create_default_context(cafile=run + "/ca.pem")
+        context.check_hostname = False
         context.load_cert_chain(run + "/cert.pem", run + "/key.pem")
         self.connection = http.client.HTTPSConnection(host, int(port), context=context, timeout=2)
 
@@ -137,9 +140,9 @@ class Member:
                     print(f"Cannot follow the order {order} yet: {error}", file=sys.stderr, flush=True)
             time.sleep(1 if report.get("steady") else 0.25)
 
-    def start(self, name, *command, **variables):
+    def start(self, name, *command):
         if name not in self.children and time.monotonic() > self.exits.get(name, [-2])[-1] + 2:
-            self.children[name] = os.posix_spawnp(command[0], command, {**ENV, **variables}, setsid=True)
+            self.children[name] = os.posix_spawnp(command[0], command, ENV, setsid=True)
 
     def reap(self):
         """Also collects orphans, as the first process of a container must."""
@@ -170,15 +173,14 @@ class Member:
 
     def supervise(self, report):
         own, listen = self.own, "0.0.0.0" if CONTAINER else HOST
-        tls = dict(CERT_FILE=self.cert, KEY_FILE=self.key, TRUSTED_CA_FILE=self.ca, CLIENT_CERT_AUTH="true")
-        settings = dict(
-            tls, **{"PEER_" + name: value for name, value in tls.items()}, NAME=own["name"], DATA_DIR=CLUSTER + "/etcd",
-            LISTEN_PEER_URLS="https://" + address(listen, ENV["PORT_PEER"]), INITIAL_ADVERTISE_PEER_URLS=peer_url(INDEX),
-            LISTEN_CLIENT_URLS="https://" + address(listen, ENV["PORT_ETCD"]), ADVERTISE_CLIENT_URLS=f"https://m{INDEX}.{DOMAIN}:2379",
-            INITIAL_CLUSTER=own["peers"], INITIAL_CLUSTER_STATE=own["state"], INITIAL_CLUSTER_TOKEN=own["name"], PRE_VOTE="true",
-            EXPERIMENTAL_PEER_SKIP_CLIENT_SAN_VERIFICATION="true", AUTO_COMPACTION_RETENTION="10m", SNAPSHOT_COUNT="10000",
-            MAX_WALS="2", LOGGER="zap", LOG_LEVEL="error")
-        self.start("etcd", "etcd", **{"ETCD_" + name: value for name, value in settings.items()})
+        self.start("etcd", "etcd", *[f"--{flag}" for flag in (
+            f"name={own['name']}", f"data-dir={CLUSTER}/etcd", f"initial-cluster={own['peers']}", f"initial-cluster-state={own['state']}",
+            f"initial-cluster-token={own['name']}", f"initial-advertise-peer-urls={peer_url(INDEX)}", f"advertise-client-urls=https://m{INDEX}.{DOMAIN}:2379",
+            f"listen-peer-urls=https://{address(listen, ENV['PORT_PEER'])}", f"listen-client-urls=https://{address(listen, ENV['PORT_ETCD'])}",
+            f"cert-file={self.cert}", f"key-file={self.key}", f"trusted-ca-file={self.ca}", "client-cert-auth",
+            f"peer-cert-file={self.run}/peer.pem", f"peer-key-file={self.key}", f"peer-trusted-ca-file={self.ca}", "peer-client-cert-auth",
+            "experimental-peer-skip-client-san-verification", "pre-vote", "auto-compaction-retention=10m", "snapshot-count=10000", "max-wals=2",
+            "logger=zap", "log-level=error")])
         if own["state"] == "new":
             # Without this key, Patroni would promote a first standby that has not caught up.
             self.etcd.call("/v3/kv/put", dict(key=encode(KEYS + "sync"), value=encode(json.dumps({"leader": own["name"]}))))
@@ -196,7 +198,7 @@ class Member:
             self.position = (state.get("xlog_location"), time.monotonic())
         running = state.get("state") == "running"
         report.update(voters=own["voters"], running=running, idle=running and time.monotonic() > self.position[1] + 60)
-        report.update(steady=running and "leader" in keys and keys.get("failover", "{}") == "{}")
+        report.update(leader=keys.get("leader", ""), steady=running and "leader" in keys and keys.get("failover", "{}") == "{}")
         exits = self.exits.get("patroni", [])
         if state.get("state") == "start failed" or (not running and len(exits) == 3 and time.monotonic() < exits[0] + 120):
             report["problem"] = "PostgreSQL or Patroni does not start. See 'moor logs'."
