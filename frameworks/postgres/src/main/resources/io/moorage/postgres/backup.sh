@@ -1,1 +1,2 @@
 # Archives and restores a database.
+[ "$1" != source ]
