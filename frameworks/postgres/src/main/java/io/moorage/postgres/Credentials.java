@@ -47,7 +47,7 @@ public final class Credentials {
     static void configure(ObjectNode service) {
         MemberService.addScript(service, "logins.sh");
         service.withObjectProperty("files")
-                .put("actions/" + PSQL, "PGOPTIONS='-c role=app' exec sh member.sh sql -d app \"$@\"");
+                .put("actions/" + PSQL, "cd \"$MESOS_SANDBOX\" && PGOPTIONS='-c role=app' exec sh member.sh sql -d app \"$@\"");
     }
 
     static boolean ready(State state) {
@@ -82,7 +82,7 @@ public final class Credentials {
         }
         var request = context.requested(ROTATE).filter(any -> !state.login().isEmpty());
         var verb = request.map(given -> given.path("finish").asBoolean() ? "finish" : ROTATE).orElse("create");
-        var outcome = context.run(primary, "sh", "logins.sh", verb, state.label());
+        var outcome = context.run(primary, MemberService.command("logins.sh", verb, state.label()));
         if (outcome.isEmpty()) {
             return state;
         }

@@ -35,5 +35,6 @@ public record Postgres(
             throw new IllegalArgumentException("an even number of members survives no more failures than one fewer. Use 1, 3 or 5.");
         }
         parameters.forEach(Settings::check);
+        image = image.filter(json -> !json.isNull());
     }
 }

@@ -177,7 +177,8 @@ final class ChildCalls {
                     : JsonText.object();
             finish(id, new Reply(response.status(), body, response.body()));
         } else if (event instanceof IoEvent.HttpFailed failed) {
-            finish(failed.id(), new Reply(503, JsonText.object().put("message", failed.message())));
+            int status = failed.cause() == IoEvent.FailureCause.NOT_ALLOWED ? 403 : 503;
+            finish(failed.id(), new Reply(status, JsonText.object().put("message", failed.message())));
         }
     }
 

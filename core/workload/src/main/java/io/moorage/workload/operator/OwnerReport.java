@@ -38,9 +38,9 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
         state.status(id).ifPresent(status -> workload.status(status.status()));
         for (var service : state.names().of(id)) {
             for (var port : service.ports()) {
-                port.addresses()
-                        .forEach(address -> workload.endpoint(
-                                ChildMessage.relative(service.name()), address.host() + ":" + address.port()));
+                var name = ChildMessage.relative(service.name())
+                        + (port.equals(service.ports().getFirst()) ? "" : ":" + port.stablePorts().getFirst());
+                port.addresses().forEach(address -> workload.endpoint(name, address.host() + ":" + address.port()));
             }
         }
         return state.names().routes().describe(id, workload);
