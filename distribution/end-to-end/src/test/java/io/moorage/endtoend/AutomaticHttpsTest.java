@@ -211,7 +211,7 @@ class AutomaticHttpsTest {
                 "moor agent --master %s --data a --http 127.0.0.1:%d --cluster-secret secret"
                         .formatted(all, Ports.free())));
         operator.await(api("state"), "\"connected\":true", "\"hostname\"");
-        team.output("moor secret set named <named.pem; moor run --timeout 200 apps.yaml");
+        team.output("moor secret set named <named.pem; for file in app-*.yaml; do moor run --timeout 200 $file; done");
     }
 
     private void writeFiles() throws Exception {
@@ -219,7 +219,11 @@ class AutomaticHttpsTest {
                 home.resolve("moor"),
                 "#!/bin/sh\nexec '%s' \"$@\"\n"
                         .formatted(String.join("' '", MoorProcess.command(List.of(), List.of()))));
-        Files.writeString(home.resolve("apps.yaml"), APPS);
+        // A file with several definitions would be an application, whose plugin this cluster lacks.
+        var apps = APPS.split("---\n", -1);
+        for (int i = 0; i < apps.length; i++) {
+            Files.writeString(home.resolve("app-%d.yaml".formatted(i)), apps[i]);
+        }
         Files.writeString(
                 home.resolve("shared.yaml"),
                 idle("zone", "shop.test/blue", "").replace("shop/zone", "zone\nrole: blue"));

@@ -125,7 +125,7 @@ class WildcardHttpsTest {
         assertThat(withToken("proxy --role red/env.shop.pr-7").output(key.formatted(PREVIEW)))
                 .contains("may not read the key of '%s'".formatted(WILDCARD))
                 .endsWith("status 403");
-        for (var token : List.of("proxy --role blue", "blue-proxy")) {
+        for (var token : List.of("proxy --role blue", "blue-proxy --admin")) {
             assertThat(withToken(token).output(key.formatted("blue.preview.shop.test")))
                     .contains("may not read the key of '%s'".formatted(WILDCARD))
                     .endsWith("status 403");
