@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
             OffersCommand.class,
             OperatorCommand.class,
             ReleasesCommand.class,
+            PushCommand.class,
             PeerCommand.class,
             PluginsCommand.class,
             PoolsCommand.class,

@@ -109,6 +109,11 @@ public final class BenchCluster implements AutoCloseable {
         return access.client(port);
     }
 
+    /** Returns the certificate of the cluster's authority as PEM, if it has TLS. */
+    public Optional<String> authority() {
+        return access.secret().map(file -> moor("cluster", "authority", "--cluster-secret=" + file));
+    }
+
     public Endpoint endpoint() {
         return access.endpoint(port());
     }

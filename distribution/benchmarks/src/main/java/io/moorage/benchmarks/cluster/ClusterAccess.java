@@ -78,6 +78,11 @@ final class ClusterAccess {
         return context.isPresent() ? List.of("--cluster-secret=" + secret, "--protect-services=false") : List.of();
     }
 
+    /** Returns the file of the cluster secret, if the cluster has TLS. */
+    Optional<Path> secret() {
+        return context.map(any -> secret);
+    }
+
     MasterClient anonymous(int port) {
         return new MasterClient(new MasterAddress("127.0.0.1", port, context.isPresent()), "bench")
                 .believing(new Authorities(surroundings));

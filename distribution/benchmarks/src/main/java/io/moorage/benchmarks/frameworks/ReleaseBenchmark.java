@@ -5,10 +5,6 @@ import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -16,57 +12,29 @@ import java.nio.file.Path;
 public record ReleaseBenchmark(BenchCluster cluster, Report report, int count) {
     private static final int POLLS_MAX = 6_000;
 
-    private static final String SERVICE = """
-            {moorage: 1, kind: service, id: page, command: exec python3 serve.py, workdir: ../src, port: 8080, routes: [page.test],
-             stopTimeout: 1s, update: {UPDATE}}
-            """;
-
-    private static final String CODE = """
-            import os
-            from wsgiref.simple_server import make_server
-
-            def page(request, respond):
-                respond("200 OK", [])
-                return [b"TEXT"]
-
-            make_server("0.0.0.0", int(os.environ["PORT"]), page).serve_forever()
-            """;
-
     /** Measures the time until the proxy serves an edit, with the default warm-up and without any. */
     public void changedLine() throws IOException, InterruptedException {
-        int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        var proxy = launch("proxy", "proxy", "--http", "127.0.0.1:" + port);
-        try {
-            serve("", "first", port);
-            report.latency("changed", "One changed line until it serves", edits("", port));
-            report.latency("changedWithoutWarmup", "The same with 'warmup: 0s'", edits("warmup: 0s", port));
-        } finally {
-            proxy.destroy();
-            proxy.waitFor();
+        try (var page = new RoutedPage(cluster)) {
+            serve("", "first", page);
+            report.latency("changed", "One changed line until it serves", edits("", page));
+            report.latency("changedWithoutWarmup", "The same with 'warmup: 0s'", edits("warmup: 0s", page));
         }
     }
 
-    private Figures edits(String update, int port) throws IOException, InterruptedException {
+    private Figures edits(String update, RoutedPage page) throws IOException, InterruptedException {
         var figures = new Figures();
         for (int round = 1; round <= count; round++) {
-            figures.add(serve(update, "text " + update.length() + "." + round, port));
+            figures.add(serve(update, "text " + update.length() + "." + round, page));
             report.progress("edits", round, count);
         }
         return figures;
     }
 
-    private long serve(String update, String text, int port) throws IOException, InterruptedException {
-        var directory = Files.createDirectories(cluster.folder().resolve("small/deploy"));
-        Files.writeString(directory.resolve("page.yaml"), SERVICE.replace("UPDATE", update));
-        Files.writeString(
-                Files.createDirectories(directory.resolveSibling("src")).resolve("serve.py"),
-                CODE.replace("TEXT", text));
+    private long serve(String update, String text, RoutedPage page) throws IOException, InterruptedException {
+        var directory = RoutedPage.write(cluster.folder().resolve("small"), "update: {" + update + "}", text);
         long from = System.nanoTime();
-        var run = launch("run", "run", directory.toString(), "--source", "small");
-        for (int polls = 0; !response(port).contains(text); polls++) {
+        var run = launch("run", directory.toString(), "--source", "small");
+        for (int polls = 0; !page.serves("page.test", text); polls++) {
             if (polls == POLLS_MAX) {
                 run.destroy();
                 throw failure("The proxy did not serve the edit.");
@@ -76,18 +44,6 @@ public record ReleaseBenchmark(BenchCluster cluster, Report report, int count) {
         long nanos = System.nanoTime() - from;
         await(run);
         return nanos;
-    }
-
-    private static String response(int port) {
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(5_000);
-            socket.getOutputStream()
-                    .write("GET / HTTP/1.1\r\nHost: page.test\r\nConnection: close\r\n\r\n"
-                            .getBytes(StandardCharsets.UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException notYet) {
-            return "";
-        }
     }
 
     /** Measures a directory with a file for each definition. Half are services without instances, and half are schedules. */
@@ -109,14 +65,14 @@ public record ReleaseBenchmark(BenchCluster cluster, Report report, int count) {
 
     private long timeRun(Path directory) throws IOException, InterruptedException {
         long from = System.nanoTime();
-        await(launch("run", "run", directory.toString(), "--source", "large"));
+        await(launch("run", directory.toString(), "--source", "large"));
         return System.nanoTime() - from;
     }
 
-    private Process launch(String log, String... arguments) throws IOException {
+    private Process launch(String... arguments) throws IOException {
         return cluster.launcher(arguments)
                 .redirectErrorStream(true)
-                .redirectOutput(cluster.folder().resolve(log + ".log").toFile())
+                .redirectOutput(cluster.folder().resolve("run.log").toFile())
                 .start();
     }
 

@@ -1,0 +1,39 @@
+package io.moorage.benchmarks;
+
+import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.cluster.BenchGitea;
+import io.moorage.benchmarks.frameworks.PushBenchmark;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.server.agent.RuntimeChoice;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The options of {@code moor bench push}. */
+@Command(name = "push", description = "Measure the time from 'git push' of one changed line until the proxy serves it.")
+final class PushCommand extends BenchCommand.WithData {
+    @Option(
+            names = "--gitea",
+            paramLabel = "PROGRAM",
+            defaultValue = "gitea",
+            description = "the git server to start (default: gitea)")
+    private String program = "";
+
+    @Option(names = "--count", paramLabel = "N", defaultValue = "5", description = "pushes of each sort (default: 5)")
+    private int count;
+
+    @Override
+    void measure(Report report) throws IOException, InterruptedException {
+        if (count < 1) {
+            throw invalid("Specify at least 1 push.");
+        }
+        report.put("count", count);
+        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+            cluster.start(RuntimeChoice.process);
+            try (var gitea = new BenchGitea(program, surroundings().err())) {
+                gitea.start(cluster.authority().orElse(""));
+                new PushBenchmark(cluster, gitea, report, count).measure();
+            }
+        }
+    }
+}
