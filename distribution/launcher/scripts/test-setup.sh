@@ -42,6 +42,8 @@ wireguard  | wirefilter_there | vde-wirefilter vdeplug iproute2 iputils-ping | -
 traefik    | find_traefik     | -                  | -             | micromamba (to install Traefik, grpcurl and gRPC for Python)
 traefik    | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
 pebble     | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
+gitea      | git_tools_there  | git openssh-client curl python3 | - | git with ssh and curl (for deployments on a push)
+gitea      | find_gitea       | -                  | -             | micromamba (to install Gitea)
 prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
 TABLE
   [ "${suite:-soak}" != soak ] || cat <<'TABLE'
@@ -120,6 +122,17 @@ find_prometheus() {
       (cd "$directory" && apt-get download "$package" && dpkg -x "$package"_*.deb . && rm "$package"_*.deb) \
         >>"$root/.build/setup.log" 2>&1 || return 1
   done
+}
+
+git_tools_there() { hash git ssh ssh-keygen curl python3 2>/dev/null; }
+
+# Debian has no package of Gitea.
+find_gitea() {
+  local directory=$root/.build/gitea
+  [ ! -x "$directory/bin/gitea" ] || return 0
+  [ "$setup" != no ] && [ -z "${MOOR_NO_SETUP:-}" ] && command -v micromamba >/dev/null || return 1
+  say "moor: installing Gitea into .build/gitea (log: .build/setup.log)."
+  micromamba create -y -p "$directory" -c conda-forge gitea=1.25 >>"$root/.build/setup.log" 2>&1 </dev/null
 }
 
 # Debian has no package of SeaweedFS.
