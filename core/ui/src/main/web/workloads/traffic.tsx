@@ -48,9 +48,9 @@ function Charts({ traffic: { times, stepSeconds }, rows }: { traffic: Traffic; r
   const errorShares = ({ requests, errors }: Release['series']) => requests.map((count, index) => (count === 0 ? null : (errors[index] ?? 0) / count));
   return (
     <div class="charts">
-      <Chart title="Requests per second" times={times} format={formatNumber} lines={lines(({ requests }) => requests.map((count) => count / stepSeconds))} />
+      <Chart title="Requests/s" times={times} format={formatNumber} lines={lines(({ requests }) => requests.map((count) => count / stepSeconds))} />
       <Chart title="Errors" times={times} format={formatPercentCell} lines={lines(errorShares)} />
-      <Chart title="Latency, 95th percentile" times={times} format={formatMillis} lines={lines(({ p95 }) => p95)} />
+      <Chart title="Latency (p95)" times={times} format={formatMillis} lines={lines(({ p95 }) => p95)} />
     </div>
   );
 }
@@ -73,13 +73,13 @@ function Figures({ traffic }: { traffic: Traffic }) {
       {rows.length > 0 && traffic.times.length > 0 && <Charts traffic={traffic} rows={rows} />}
       {rows.length > 0 && (
         <ClientTable
-          title={`Last ${period}`}
+          title="Releases"
           prefix="traffic."
           rows={rows}
           rowKey={(row) => row.key}
           columns={[
             { id: 'release', title: 'Release', value: (row) => row.label },
-            { id: 'requests', title: 'Requests', value: (row) => row.requests, cell: (row) => formatNumber(row.requests) },
+            { id: 'requests', title: `Requests in ${period}`, value: (row) => row.requests, cell: (row) => formatNumber(row.requests) },
             { id: 'errors', title: 'Errors', value: (row) => row.errors, cell: (row) => `${formatNumber(row.errors)} (${formatPercentCell(row.errors / row.requests)})` },
             ...latency,
           ]}

@@ -34,9 +34,9 @@ class TrafficTabTest extends DetailPageTest {
         tab("Traffic").click();
         assertThat(page.getByRole(AriaRole.TABPANEL)).hasText("Requests through Traefik are not counted.");
 
+        up.api().put(PROXY, json("{'httpPort':80,'reportsTraffic':true}"));
         up.await("the charts have three steps", () -> {
-            // The registration expires without polls.
-            up.api().put(PROXY, json("{'httpPort':80,'reportsTraffic':true}"));
+            up.api().get("/v2/discovery?proxy=p"); // The registration expires without polls.
             report(current.minusSeconds(3_600), 30, 0, 20_000);
             report(current, 10, 1, 250_000);
             var traffic = up.api().get("/v2/discovery/traffic?workload=service:web&series=true");
@@ -48,9 +48,9 @@ class TrafficTabTest extends DetailPageTest {
         });
         page.reload();
 
-        assertThat(chart("Requests per second").locator("canvas")).isVisible();
+        assertThat(chart("Requests/s").locator("canvas")).isVisible();
         assertThat(chart("Errors").getByRole(AriaRole.BUTTON)).containsText(new String[] {"(current) 10.0%", " 0.0%"});
-        assertThat(chart("Latency, 95th percentile").getByRole(AriaRole.BUTTON))
+        assertThat(chart("Latency (p95)").getByRole(AriaRole.BUTTON))
                 .containsText(new String[] {"(current) 250 ms", " 20 ms"});
         assertThat(row("(current)")).containsText("(10.0%)");
         screenshot("traffic");

@@ -120,6 +120,17 @@ class TrafficTest extends RequestScenario {
     }
 
     @Test
+    void shouldListTheServicesOfAnApplication() {
+        var part = "'image':'a','port':80,'routes':['a.example.org'],'source':'owner:application:shop'";
+        send("PUT", KIND + "?force=true", definition("part", part), 201);
+        count(1, "{'id':'/part','requests':3},{'id':'/web','requests':4}");
+
+        assertThat(host.get(TRAFFIC + "?workload=application:shop").get("items"))
+                .map(item -> item.get("id").asText() + " " + item.get("requests"))
+                .containsExactly("/part 3");
+    }
+
+    @Test
     void shouldDeleteTheFiguresWithTheService() {
         count(1, sample(release(), 10, 0));
         pass(4);
