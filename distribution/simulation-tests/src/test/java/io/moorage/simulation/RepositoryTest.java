@@ -190,6 +190,19 @@ class RepositoryTest {
     }
 
     @Test
+    void shouldNameTheSecretThatAPreviewLacks() {
+        git.roleWithoutSecret = "red/env.shop.pr-7";
+        var commit = git.commit(job("ci", "ok"), service("web", "v1", "'env': {'KEY': {'secret': 'stripe'}}"));
+        git.pull(7, commit, false, "open");
+
+        define(PREVIEWS);
+        await("#7", commit, "FAILED");
+
+        var advice = "A secret is missing. Run 'moor secret set stripe --env shop/preview', and retry.";
+        assertThat(git.statusesOf(commit)).endsWith("pending " + advice, "failure " + advice);
+    }
+
+    @Test
     void shouldRunOnlyTheCommitOfAForkThatAMemberHasApproved() {
         var read = commit("read");
         git.pull(7, read, true, "open");

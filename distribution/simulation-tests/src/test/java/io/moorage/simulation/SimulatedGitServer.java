@@ -43,6 +43,7 @@ final class SimulatedGitServer {
     int apiStatus = 200;
 
     int hooksAdded;
+    String roleWithoutSecret = "";
 
     private final SimulatedCluster cluster;
     private final Map<Integer, ObjectNode> pulls = new TreeMap<>();
@@ -165,6 +166,9 @@ final class SimulatedGitServer {
             json.put("id", "sha256:" + digest(commitOf(task.asText()).orElseThrow()));
         } else if (path.equals("secrets")) {
             json.putArray("secrets").addObject().put("name", "key");
+            if (role.equals(roleWithoutSecret)) {
+                json.putArray("waiting").addObject().put("name", "stripe").put("message", "it does not exist");
+            }
         } else if (!request.method().equals("GET")) {
             secretCalls.add(request.method() + " " + path + " " + role);
         }

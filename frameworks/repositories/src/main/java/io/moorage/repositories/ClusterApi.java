@@ -7,6 +7,7 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.operator.Context;
 import io.moorage.workload.operator.Outcome;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
 /** The operator's requests to the native API. A method returns nothing until a later call has its result. */
 record ClusterApi(Context context) {
     private static final Duration REFRESH = Duration.ofSeconds(30);
+    private static final Duration WAITS_EVERY = Duration.ofSeconds(3);
     private static final int SERVICES_MAX = 10;
 
     /** The response has the field {@code url} if the cluster has that setting. */
@@ -25,6 +27,15 @@ record ClusterApi(Context context) {
         return follow("secret-versions/" + name, Map.of("role", context.role().value()))
                 .flatMap(json -> json.optional("version"))
                 .map(JsonNode::asInt);
+    }
+
+    /** Returns the name of a secret that does not exist, and that a task of the role waits for. */
+    Optional<String> missingSecret(Role role) {
+        return context.call("GET", IoCall.CallApi.PATH + "secrets", Map.of("role", role.value()), JsonText.object(), WAITS_EVERY).stream()
+                .flatMap(outcome -> GitClient.json(outcome.output()).path("waiting").valueStream())
+                .filter(wait -> wait.path("message").asText().contains("does not exist"))
+                .map(wait -> wait.path("name").asText())
+                .min(Comparator.naturalOrder());
     }
 
     /** Returns the start of a file of a task that a report lists, or empty text if it cannot be read. */

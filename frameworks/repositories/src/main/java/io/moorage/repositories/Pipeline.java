@@ -252,13 +252,26 @@ final class Pipeline {
         return switch (phase) {
             case "SUCCEEDED" -> Optional.empty();
             case "FAILED", "ROLLED_BACK", "REPLACED" ->
-                Optional.of(next(Phase.FAILED, failure + message)
+                Optional.of(next(Phase.FAILED, failure + (target.lacksSecret() ? target.message() : message))
                         .withLogs(release.flatMap(found -> found.optional("failedTask"))
                                 .filter(JsonNode::isObject)
                                 .map(Links::task)
                                 .orElse(logs(application))));
-            default -> Optional.of(next(target.phase(), message));
+            default -> Optional.of(next(target.phase(), missingSecret(application.id()).orElse(message)));
         };
+    }
+
+    /** A preview or test gets its copies of secrets only at the start of a run. */
+    private Optional<String> missingSecret(String application) {
+        var source = target.phase() == Phase.TESTING ? Repository.TEST : target.isPreview() ? Repository.PREVIEW : "";
+        var environment = source.isEmpty() ? application : context.id() + "/" + source;
+        return api.missingSecret(applications.role(application))
+                .map(name -> Target.SECRET_MISSING
+                        + "Run 'moor secret set %s%s'%s."
+                                .formatted(
+                                        name,
+                                        environment.contains("/") ? " --env " + environment : "",
+                                        source.isEmpty() ? "" : ", and retry"));
     }
 
     private static String logs(Child application) {

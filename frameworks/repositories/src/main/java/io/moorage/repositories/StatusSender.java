@@ -64,6 +64,10 @@ final class StatusSender {
         }
     }
 
+    void explainWait(Target target) {
+        add(target, "", State.RUNNING, target.message(), target.run().logs());
+    }
+
     void cancel(Target target, String cause) {
         add(target, "", State.CANCELED, cause, target.run().logs());
     }

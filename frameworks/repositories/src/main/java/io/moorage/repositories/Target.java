@@ -28,6 +28,9 @@ public record Target(
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
     private static final int MESSAGE_LENGTH_MAX = 600;
 
+    /** Starts the message of a run whose task cannot start. */
+    static final String SECRET_MISSING = "A secret is missing. ";
+
     /** The steps in their order, and the results. */
     public enum Phase {
         /** The commit is from a fork, and runs nothing until a member approves it. */
@@ -90,6 +93,10 @@ public record Target(
 
     boolean isPreview() {
         return source.pull() > 0;
+    }
+
+    boolean lacksSecret() {
+        return !phase.ended() && message.startsWith(SECRET_MISSING);
     }
 
     String shortCommit() {

@@ -162,6 +162,8 @@ final class Targets {
             if (next.phase().ended()) {
                 history.addFirst(next);
             }
+        } else if (next.lacksSecret() && !before.lacksSecret()) {
+            statuses.explainWait(next);
         }
     }
 
