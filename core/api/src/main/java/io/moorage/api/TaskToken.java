@@ -24,6 +24,22 @@ public record TaskToken(String token, String authority, String masters) {
     /** The directory's script that runs the agent's own {@code moor}. A task with an image has none. */
     public static final String CLI = "moor";
 
+    /**
+     * The variable with which a definition limits a token of the scope {@code engine} to one {@link #storeDirectory}.
+     *
+     * @since 0.6
+     */
+    public static final String STORE_VARIABLE = "MOORAGE_STORE_DIRECTORY";
+
+    /**
+     * Returns the name of a workload's directory in the cluster's store, such as {@code postgres.shop.db}.
+     *
+     * @since 0.6
+     */
+    public static String storeDirectory(String kind, String id) {
+        return kind + "." + id.replace('/', '.');
+    }
+
     /** Returns the request for a token, whose key is the submitter with whom the token is revoked. */
     public static SecretReference reference(TokenScope scope, Optional<String> submitter) {
         return new SecretReference(

@@ -15,7 +15,7 @@ public enum TokenScope {
     INGRESS,
     /** Reading metrics and their targets. */
     MONITORING,
-    /** Using the records and checkpoints of the engines in exactly one role. */
+    /** Using the records and checkpoints of the engines in exactly one role, or only the directory in {@link TaskToken#STORE_VARIABLE}. */
     ENGINE;
 
     /** Returns the name that definitions and commands use. */

@@ -2,6 +2,7 @@ package io.moorage.applications;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
+import io.moorage.api.TaskToken;
 import io.moorage.api.tenancy.Environment;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.operator.Context;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 /** Creates an environment's volumes from another's snapshots, and destroys them when it expires. */
 final class EnvironmentVolumes {
     private static final String VOLUMES = "/moorage/v1/named-volumes";
+    private static final String DIRECTORIES = "/moorage/v1/store/checkpoints";
     private static final String PAGE = "500";
     private static final Duration RETRY = Duration.ofSeconds(10);
 
@@ -40,11 +42,13 @@ final class EnvironmentVolumes {
         }
         require(source.get(), "Cannot copy the volumes of '%s'".formatted(from));
         boolean done = true;
-        for (var part : checked) {
+        for (var entry : checked.properties()) {
+            var part = entry.getValue();
             var role = new Role(part.path("role").asText());
             var base = Environment.baseOf(role);
             var sourceRole =
                     Environment.ofId(from).map(other -> other.role(base)).orElse(base);
+            done &= shareFiles(entry.getKey(), role, Environment.ofId(from), sourceRole, context);
             for (var name : Part.texts(part.path("volumes"))) {
                 // The name of a service's own volume has its ID in it.
                 var original = name.replace(
@@ -54,6 +58,38 @@ final class EnvironmentVolumes {
             }
         }
         return done;
+    }
+
+    /** Lets a part read the other's files in the store, such as a database's backups. Most parts have none. */
+    private static boolean shareFiles(
+            String part, Role role, Optional<Environment> from, Role sourceRole, Context context) {
+        var kindAndId = part.split(":", 2);
+        var original = Environment.ofId(context.id())
+                .flatMap(own -> own.originalId(kindAndId[1]))
+                .orElse(kindAndId[1]);
+        var name = TaskToken.storeDirectory(
+                kindAndId[0], from.map(other -> other.copyId(original)).orElse(original));
+        var directories = context.call("GET", DIRECTORIES, Map.of(), JsonText.object());
+        if (directories.isEmpty()) {
+            return false;
+        }
+        var cannot = "Cannot copy the files of '%s'".formatted(original);
+        require(directories.get(), cannot);
+        if (Api.json(directories.get())
+                .path("directories")
+                .valueStream()
+                .noneMatch(one -> one.path("name").asText().equals(name)
+                        && one.path("role").asText().equals(sourceRole.value())
+                        && one.path("bytes").asLong() > 0)) {
+            return true;
+        }
+        var shared = context.call(
+                "POST",
+                DIRECTORIES + "/" + TaskToken.storeDirectory(kindAndId[0], kindAndId[1]),
+                Map.of("role", role.value()),
+                JsonText.object().put("name", name).put("role", sourceRole.value()));
+        shared.ifPresent(outcome -> require(outcome, cannot));
+        return shared.isPresent();
     }
 
     private static boolean copy(String name, Role role, String original, Role sourceRole, Context context) {
@@ -93,7 +129,7 @@ final class EnvironmentVolumes {
         }
     }
 
-    /** Destroys the volumes of an environment's roles, and returns what remains to be done. */
+    /** Destroys the volumes and stored files of an environment's roles, and returns what remains to be done. */
     static Optional<String> destroy(Set<String> roles, Context context) {
         var left = new ArrayList<String>();
         for (var role : roles) {
@@ -110,6 +146,22 @@ final class EnvironmentVolumes {
                     var outcome = context.call(
                             "POST", VOLUMES + "/" + name + "/destroy", Map.of("role", role), JsonText.object(), RETRY);
                     left.add("Destroying the volume '%s'. %s"
+                            .formatted(name, outcome.map(Outcome::error).orElse("")));
+                }
+            }
+        }
+        var directories = context.call("GET", DIRECTORIES, Map.of(), JsonText.object(), Duration.ofSeconds(1));
+        if (directories.filter(Outcome::succeeded).isEmpty()) {
+            left.add("Listing its files in the store. "
+                    + directories.map(Outcome::error).orElse(""));
+        } else {
+            for (var directory : Api.json(directories.get()).path("directories")) {
+                var role = directory.path("role").asText();
+                if (roles.contains(role)) {
+                    var name = directory.path("name").asText();
+                    var outcome = context.call(
+                            "DELETE", DIRECTORIES + "/" + name, Map.of("role", role), JsonText.object(), RETRY);
+                    left.add("Deleting '%s' in the store. %s"
                             .formatted(name, outcome.map(Outcome::error).orElse("")));
                 }
             }

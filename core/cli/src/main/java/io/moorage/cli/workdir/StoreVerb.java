@@ -1,13 +1,16 @@
 package io.moorage.cli.workdir;
 
+import io.moorage.api.DataLoss;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.text.Table;
 import io.moorage.protocol.api.LossRequest;
 import io.moorage.protocol.api.StoreApi;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,14 +25,26 @@ import picocli.CommandLine.Parameters;
         })
 public final class StoreVerb extends AskingVerb implements LossConfirmation.Flag {
     private enum Action {
-        accept
+        accept,
+        delete
     }
 
     @Parameters(
+            index = "0",
             arity = "0..1",
             paramLabel = "ACTION",
-            description = "accept: continue without a lost store or lost snapshots")
+            description = "accept: continue without a lost store or lost snapshots; delete: delete a directory")
     private Optional<Action> action = Optional.empty();
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "DIRECTORY",
+            description = "a workload's files, such as the backups in postgres.shop.db")
+    private Optional<String> directory = Optional.empty();
+
+    @Option(names = "--role", paramLabel = "ROLE", description = "the directory's role, if several have that name")
+    private Optional<String> role = Optional.empty();
 
     @Option(
             names = {"-y", "--yes"},
@@ -47,7 +62,41 @@ public final class StoreVerb extends AskingVerb implements LossConfirmation.Flag
 
     @Override
     protected ExitCode run() {
-        return action.isPresent() ? accept() : list();
+        return action.map(given -> given == Action.accept ? accept() : delete()).orElseGet(this::list);
+    }
+
+    private ExitCode delete() {
+        var failure = "Cannot delete the directory '%s'.".formatted(directory.orElse(""));
+        var matches = directories().stream()
+                .filter(one -> directory.equals(Optional.of(one.name()))
+                        && role.map(one.role()::equals).orElse(true))
+                .toList();
+        if (matches.size() != 1) {
+            throw FailedException.refused(
+                    failure,
+                    matches.isEmpty() ? "You have no such directory." : "Several roles have one.",
+                    "Name one that 'moor store' lists, and its --role.");
+        }
+        var found = matches.getFirst();
+        var loss = "%s in '%s' of role '%s', such as a database's backups"
+                .formatted(LocalBundle.size(found.bytes()), found.name(), found.role());
+        new LossConfirmation(this, failure).confirm(List.of(new DataLoss(found.name(), loss)));
+        call(
+                ApiRequest.of(StoreApi.DELETE_STORE_DIRECTORY, found.name())
+                        .query("role", found.role())
+                        .takingMinutes(),
+                failure,
+                "Repeat the command.");
+        say("Deleted %s.".formatted(found.name()));
+        return ExitCode.OK;
+    }
+
+    private List<StoreApi.StoreDirectory> directories() {
+        return call(
+                        ApiRequest.of(StoreApi.LIST_STORE_DIRECTORIES).takingMinutes(),
+                        "Cannot list the store.",
+                        "Run 'moor doctor' to diagnose the problem.")
+                .directories();
     }
 
     private ExitCode accept() {
@@ -80,6 +129,20 @@ public final class StoreVerb extends AskingVerb implements LossConfirmation.Flag
                         area.quotaBytes().map(LocalBundle::size).orElse("none"),
                         area.deletion()));
         say(table.isEmpty() ? "The store has nothing of your roles.\n" : table);
+        // A master of 0.5 has no such directories, and lacks the route.
+        var request = ApiRequest.of(StoreApi.LIST_STORE_DIRECTORIES).takingMinutes();
+        var named = new Table("DIRECTORY", "ROLE", "USED");
+        master().send(request)
+                .json()
+                .path("directories")
+                .forEach(one -> named.row(
+                        one.path("name").asText(),
+                        one.path("role").asText(),
+                        LocalBundle.size(one.path("bytes").asLong())));
+        if (!named.isEmpty()) {
+            say("");
+            say(named);
+        }
         return ExitCode.OK;
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * The store's area of checkpoints. A directory is kept while a plugin's state has the key {@code checkpoints/ID}. Thread-safe.
+ * The store's area of checkpoints. An engine's directory is kept while a plugin's state has the key {@code checkpoints/ID}. Thread-safe.
  */
 public final class CheckpointArea implements StoreArea, AutoCloseable {
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(30);
@@ -55,7 +55,7 @@ public final class CheckpointArea implements StoreArea, AutoCloseable {
                                 use.getKey().value(),
                                 use.getValue(),
                                 Optional.of(quotaBytes.getAsLong()),
-                                "When the engine replaces them, or with 'moor rm --purge'."))
+                                "When their workload replaces them, or with 'moor rm --purge' (engines) or 'moor store delete'."))
                         .sorted(Comparator.comparing(StoreApi.StoreAreaUse::role))
                         .toList();
     }
@@ -98,7 +98,7 @@ public final class CheckpointArea implements StoreArea, AutoCloseable {
     }
 
     /** Returns true if it is certain, without loading the store's plugin, that no checkpoint exists. */
-    private boolean isUnused() {
+    boolean isUnused() {
         return store.neverHeld(name());
     }
 

@@ -9,9 +9,12 @@ import io.moorage.master.stores.ObjectStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -35,8 +38,14 @@ final class CheckpointCatalog {
     /** The bytes that are being uploaded, by tenant. */
     private final Map<String, Long> reserved = new HashMap<>();
 
+    /** The keys that {@link #create} is writing. */
+    private final Set<String> creating = ConcurrentHashMap.newKeySet();
+
     /** The sizes of a directory's files by name, and the cluster that last wrote there. */
-    private record Content(String clusterId, Map<String, Long> sizes) {}
+    private record Content(String clusterId, Map<String, Long> sizes, Optional<Source> source) {}
+
+    /** Another directory that a directory's tasks may read until this time, or until their first write. */
+    record Source(CheckpointDirectory directory, Instant until) {}
 
     /** Reads the store. */
     CheckpointCatalog(ObjectStore store, String clusterId, LongSupplier quotaBytes) throws IOException {
@@ -46,7 +55,11 @@ final class CheckpointCatalog {
         for (var marker : store.list(CheckpointDirectory.MARKERS)) {
             var lines = new String(store.read(marker.key(), 0, MARKER_BYTES_MAX), UTF_8).split("\n", -1);
             var directory = new CheckpointDirectory(new Role(lines[0]), lines[1]);
-            directories.put(directory, new Content(lines[2], new ConcurrentHashMap<>(list(directory))));
+            var source = lines.length < 6
+                    ? Optional.<Source>empty()
+                    : Optional.of(
+                            new Source(new CheckpointDirectory(new Role(lines[3]), lines[4]), Instant.parse(lines[5])));
+            directories.put(directory, new Content(lines[2], new ConcurrentHashMap<>(list(directory)), source));
         }
     }
 
@@ -59,6 +72,55 @@ final class CheckpointCatalog {
 
     InputStream read(CheckpointDirectory directory, String file, long offset) throws IOException {
         return new ObjectStream(store, directory.key(file), offset, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #write}, but throws an {@link HttpException} if the file exists or is being created. */
+    void create(CheckpointDirectory directory, String file, long size, InputStream bytes) throws IOException {
+        var key = directory.key(file);
+        if (!creating.add(key)) {
+            throw new HttpException(409, "Cannot create '%s': another request is writing it.".formatted(file));
+        }
+        try {
+            if (exists(key)) {
+                throw new HttpException(409, "Cannot create '%s': it exists.".formatted(file));
+            }
+            write(directory, file, size, bytes);
+        } finally {
+            creating.remove(key);
+        }
+    }
+
+    private boolean exists(String key) throws IOException {
+        try {
+            store.read(key, 0, 1);
+            return true;
+        } catch (NoSuchFileException absent) {
+            return false;
+        }
+    }
+
+    /** Throws an {@link HttpException} if the source has no files. */
+    void setSource(CheckpointDirectory directory, Source source) throws IOException {
+        var from = source.directory();
+        if (list(from).isEmpty()) {
+            throw new HttpException(
+                    404,
+                    "The directory '%s' of role '%s' has no files."
+                            .formatted(from.id(), from.role().value()));
+        }
+        reserve(directory, CHARGED_BYTES_MIN);
+        try {
+            mark(directory, Optional.of(source));
+        } finally {
+            release(directory, CHARGED_BYTES_MIN);
+        }
+    }
+
+    Optional<CheckpointDirectory> source(CheckpointDirectory directory, Instant now) {
+        return Optional.ofNullable(directories.get(directory))
+                .flatMap(Content::source)
+                .filter(source -> source.until().isAfter(now))
+                .map(Source::directory);
     }
 
     /** Stores a file within the quota, or nothing of it. */
@@ -89,7 +151,7 @@ final class CheckpointCatalog {
         if (used + reserved.getOrDefault(tenant, 0L) + bytes > quotaBytes.getAsLong()) {
             throw new HttpException(
                     413,
-                    "The checkpoints of role '%s' have reached their quota of %d MiB. Delete unused engines with 'moor rm --purge', or ask an operator to raise the setting 'checkpoint-quota'."
+                    "The checkpoints of role '%s' have reached their quota of %d MiB. Delete unused engines with 'moor rm --purge' and backups with 'moor store delete', or ask an operator to raise the setting 'checkpoint-quota'."
                             .formatted(tenant, quotaBytes.getAsLong() >> 20));
         }
         reserved.merge(tenant, bytes, Long::sum);
@@ -108,16 +170,27 @@ final class CheckpointCatalog {
     /** Records that this cluster uses a directory, which may be new or come from before a restore. */
     private Content adopt(CheckpointDirectory directory) throws IOException {
         var known = directories.get(directory);
-        if (known != null && known.clusterId().equals(clusterId)) {
-            return known;
-        }
-        var marker = String.join("\n", directory.role().value(), directory.id(), clusterId)
+        return known != null
+                        && known.clusterId().equals(clusterId)
+                        && known.source().isEmpty()
+                ? known
+                : mark(directory, Optional.empty());
+    }
+
+    private Content mark(CheckpointDirectory directory, Optional<Source> source) throws IOException {
+        var sourceLines = source.map(from -> "\n%s\n%s\n%s"
+                        .formatted(
+                                from.directory().role().value(),
+                                from.directory().id(),
+                                from.until()))
+                .orElse("");
+        var marker = (String.join("\n", directory.role().value(), directory.id(), clusterId) + sourceLines)
                 .getBytes(UTF_8);
         store.put(directory.markerKey(), new ByteArrayInputStream(marker), marker.length);
         return directories.merge(
                 directory,
-                new Content(clusterId, new ConcurrentHashMap<>()),
-                (old, added) -> new Content(clusterId, old.sizes()));
+                new Content(clusterId, new ConcurrentHashMap<>(), source),
+                (old, added) -> new Content(clusterId, old.sizes(), source));
     }
 
     void delete(CheckpointDirectory directory, String file) throws IOException {
@@ -126,27 +199,37 @@ final class CheckpointCatalog {
                 .ifPresent(content -> content.sizes().remove(file));
     }
 
-    /** Deletes this cluster's directories that are not in use. Those of another cluster may be needed for its restore. */
+    /** Deletes this cluster's directories of engines that are not in use. Those of another cluster may be needed for its restore. */
     void sweep(Predicate<String> inUse) throws IOException {
         for (var entry : Map.copyOf(directories).entrySet()) {
             var directory = entry.getKey();
-            if (entry.getValue().clusterId().equals(clusterId) && !inUse.test(directory.id())) {
-                for (var file : list(directory).keySet()) {
-                    delete(directory, file);
-                }
-                store.delete(directory.markerKey());
-                directories.remove(directory);
+            if (!directory.isNamed() && entry.getValue().clusterId().equals(clusterId) && !inUse.test(directory.id())) {
+                deleteAll(directory);
             }
         }
+    }
+
+    void deleteAll(CheckpointDirectory directory) throws IOException {
+        for (var file : list(directory).keySet()) {
+            delete(directory, file);
+        }
+        store.delete(directory.markerKey());
+        directories.remove(directory);
+    }
+
+    /** Returns the stored bytes of each directory. */
+    Map<CheckpointDirectory, Long> sizes() {
+        var sizes = new HashMap<CheckpointDirectory, Long>();
+        directories.forEach((directory, content) -> sizes.put(
+                directory,
+                content.sizes().values().stream().mapToLong(Long::longValue).sum()));
+        return sizes;
     }
 
     /** Returns the stored bytes by role. */
     Map<Role, Long> usage() {
         var usage = new HashMap<Role, Long>();
-        directories.forEach((directory, content) -> usage.merge(
-                directory.role(),
-                content.sizes().values().stream().mapToLong(Long::longValue).sum(),
-                Long::sum));
+        sizes().forEach((directory, bytes) -> usage.merge(directory.role(), bytes, Long::sum));
         return usage;
     }
 }

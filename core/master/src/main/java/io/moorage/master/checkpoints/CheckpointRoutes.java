@@ -2,9 +2,11 @@ package io.moorage.master.checkpoints;
 
 import io.moorage.api.Role;
 import io.moorage.api.TokenScope;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.PluginDeclarations;
+import io.moorage.master.identity.TokenHoldingTask;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
@@ -20,17 +22,22 @@ import io.moorage.protocol.Empty;
 import io.moorage.protocol.api.StoreApi;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 
-/** The routes through which the tasks of engines reach their checkpoints. */
+/** The routes through which tasks reach their files in the store. */
 public final class CheckpointRoutes implements Feature {
     /** Each holds one of the store's threads, which all tenants share. */
     private static final int TRANSFERS_MAX = 100;
+
+    private static final Duration SOURCE_LIFETIME = Duration.ofDays(1);
 
     private final SharedSlots transfers = new SharedSlots(new SharedLimit(TRANSFERS_MAX, "requests for checkpoints"));
     private final MasterContext master;
@@ -50,41 +57,112 @@ public final class CheckpointRoutes implements Feature {
         routes.add(StoreApi.WRITE_CHECKPOINT_FILE, this::write);
         routes.handle(StoreApi.DELETE_CHECKPOINT_FILE, call -> {
             var directory = authorize(call.context());
-            submit(directory, () -> {
-                        area.catalog().delete(directory, call.parameter("fileName"));
-                        return new Empty();
-                    })
-                    .onSuccess(call::respond)
-                    .onFailure(error -> StoreThreads.fail(call.context(), error));
+            change(call, directory, catalog -> catalog.delete(directory, call.parameter("fileName")));
+        });
+        routes.handle(StoreApi.LIST_STORE_DIRECTORIES, this::listDirectories);
+        routes.handle(StoreApi.SET_DIRECTORY_SOURCE, this::setSource);
+        routes.handle(StoreApi.DELETE_STORE_DIRECTORY, call -> {
+            var directory = authorize(call.context());
+            change(call, directory, catalog -> catalog.deleteAll(directory));
         });
     }
 
-    /** Checkpoints hold a job's data, so reading them needs the same right as changing the job. */
     private CheckpointDirectory authorize(RoutingContext context) {
         var caller = Caller.of(context);
-        var role = new Role(Objects.requireNonNullElse(context.request().getParam("role"), ""));
-        var authority = master.authority();
-        boolean allowed = caller.scope().equals(Optional.of(TokenScope.ENGINE))
+        var role = Optional.ofNullable(context.request().getParam("role"))
+                .map(Role::new)
+                .orElse(caller.roles().size() == 1 ? caller.roles().getFirst() : Role.DEFAULT);
+        if (caller.scope().isPresent() || caller.principal().isEmpty()) {
+            AuditLog.omit(context); // A task sends thousands of requests.
+        }
+        return authorize(caller, role, context.pathParam("directory"));
+    }
+
+    /** Checkpoints hold a job's data, so reading them needs the same right as changing the job. */
+    private CheckpointDirectory authorize(Caller caller, Role role, String name) {
+        var directory = new CheckpointDirectory(role, name);
+        var state = master.loop().published().state();
+        boolean allowed = isEngine(caller)
                 ? caller.roles().contains(role)
-                : authority.requester(caller).owns(role)
-                        && authority.sight(caller).role(role)
-                        && PluginDeclarations.of(
-                                        master.loop().published().state().decided())
-                                .plugins()
-                                .stream()
-                                .filter(declared ->
-                                        !declared.traits().taskRoutes().isEmpty())
-                                .allMatch(declared -> authority.mayUse(caller, declared.plugin(), false));
+                        && TokenHoldingTask.storeDirectory(caller, state)
+                                .map(name::equals)
+                                .orElse(!directory.isNamed())
+                : owns(caller, role)
+                        && (directory.isNamed()
+                                || PluginDeclarations.of(state.decided()).plugins().stream()
+                                        .filter(declared ->
+                                                !declared.traits().taskRoutes().isEmpty())
+                                        .allMatch(declared ->
+                                                master.authority().mayUse(caller, declared.plugin(), false)));
         if (!allowed || !master.gate().mayChange(caller)) {
             throw new HttpException(
                     403,
-                    "You cannot use the checkpoints of role '%s'. %s"
-                            .formatted(role.value(), caller.writeDenialAdvice()));
+                    "You cannot use the checkpoints of role '%s' in '%s'. %s"
+                            .formatted(role.value(), name, caller.writeDenialAdvice()));
         }
-        if (caller.scope().isPresent() || caller.principal().isEmpty()) {
-            AuditLog.omit(context); // An engine sends thousands of requests.
+        return directory;
+    }
+
+    private static boolean isEngine(Caller caller) {
+        return caller.scope().equals(Optional.of(TokenScope.ENGINE));
+    }
+
+    private boolean owns(Caller caller, Role role) {
+        return master.authority().requester(caller).owns(role)
+                && master.authority().sight(caller).role(role);
+    }
+
+    /** Returns the directory that a request reads. Blocks. */
+    private CheckpointDirectory toRead(CheckpointDirectory own, boolean source) throws IOException {
+        return source
+                ? area.catalog()
+                        .source(own, Instant.now())
+                        .orElseThrow(() -> new HttpException(410, "The directory has no source."))
+                : own;
+    }
+
+    private void listDirectories(Call<Empty, StoreApi.StoreDirectories> call) {
+        var caller = call.caller();
+        threads.submit(area, () -> area.isUnused() ? Map.<CheckpointDirectory, Long>of() : area.catalog().sizes())
+                .map(sizes -> new StoreApi.StoreDirectories(sizes.entrySet().stream()
+                        .filter(entry -> entry.getKey().isNamed()
+                                && owns(caller, entry.getKey().role()))
+                        .map(entry -> new StoreApi.StoreDirectory(
+                                entry.getKey().id(), entry.getKey().role().value(), entry.getValue()))
+                        .sorted(Comparator.comparing(StoreApi.StoreDirectory::role)
+                                .thenComparing(StoreApi.StoreDirectory::name))
+                        .toList()))
+                .onSuccess(call::respond)
+                .onFailure(error -> StoreThreads.fail(call.context(), error));
+    }
+
+    private void setSource(Call<StoreApi.DirectorySource, Empty> call) {
+        var directory = authorize(call.context());
+        var source = authorize(
+                call.caller(), new Role(call.body().role()), call.body().name());
+        if (!source.isNamed() || !directory.isNamed() || !Environment.mayCopyVolume(source.role(), directory.role())) {
+            throw new HttpException(
+                    403,
+                    "Cannot start '%s' from '%s': only a workload of the same role, or of one of its team's environments, can."
+                            .formatted(directory.id(), source.id()));
         }
-        return new CheckpointDirectory(role, context.pathParam("directory"));
+        change(call, directory, catalog -> {
+            catalog.setSource(
+                    directory, new CheckpointCatalog.Source(source, Instant.now().plus(SOURCE_LIFETIME)));
+        });
+    }
+
+    private void change(Call<?, Empty> call, CheckpointDirectory directory, Change change) {
+        submit(directory, () -> {
+                    change.apply(area.catalog());
+                    return new Empty();
+                })
+                .onSuccess(call::respond)
+                .onFailure(error -> StoreThreads.fail(call.context(), error));
+    }
+
+    private interface Change {
+        void apply(CheckpointCatalog catalog) throws IOException;
     }
 
     private <T> Future<T> submit(CheckpointDirectory directory, Callable<T> work) {
@@ -94,13 +172,17 @@ public final class CheckpointRoutes implements Feature {
     private void list(Call<Empty, StoreApi.CheckpointFiles> call) {
         var directory = authorize(call.context());
         var prefix = call.query("prefix").orElse("");
-        submit(
-                        directory,
-                        () -> new StoreApi.CheckpointFiles(area.catalog().list(directory).entrySet().stream()
-                                .filter(file -> file.getKey().startsWith(prefix))
-                                .sorted(Map.Entry.comparingByKey())
-                                .map(file -> new StoreApi.CheckpointFile(file.getKey(), file.getValue()))
-                                .toList()))
+        boolean source = call.query("source").equals(Optional.of("true"));
+        submit(directory, () -> {
+                    var read = toRead(directory, source);
+                    return new StoreApi.CheckpointFiles(
+                            read.id(),
+                            area.catalog().list(read).entrySet().stream()
+                                    .filter(file -> file.getKey().startsWith(prefix))
+                                    .sorted(Map.Entry.comparingByKey())
+                                    .map(file -> new StoreApi.CheckpointFile(file.getKey(), file.getValue()))
+                                    .toList());
+                })
                 .onSuccess(call::respond)
                 .onFailure(error -> StoreThreads.fail(call.context(), error));
     }
@@ -109,6 +191,7 @@ public final class CheckpointRoutes implements Feature {
         var directory = authorize(context);
         var file = context.pathParam("fileName");
         var offset = context.request().getParam("offset", "0");
+        boolean source = context.request().getParam("source", "").equals("true");
         if (!offset.matches("[0-9]{1,18}")) {
             throw new IllegalArgumentException("'offset' must be a non-negative integer.");
         }
@@ -116,7 +199,7 @@ public final class CheckpointRoutes implements Feature {
                     ResponseBytes.copy(
                             context.request(),
                             OptionalLong.empty(),
-                            area.catalog().read(directory, file, Long.parseLong(offset)));
+                            area.catalog().read(toRead(directory, source), file, Long.parseLong(offset)));
                     return file;
                 })
                 .onFailure(error -> StoreThreads.fail(
@@ -129,10 +212,15 @@ public final class CheckpointRoutes implements Feature {
     private void write(RoutingContext context) {
         var directory = authorize(context);
         var file = context.pathParam("fileName");
+        boolean replace = !context.request().getParam("replace", "").equals("false");
         var body = new RequestBytes(context.request());
         submit(directory, () -> {
                     area.requireRoom(body.length());
-                    area.catalog().write(directory, file, body.length(), body);
+                    if (replace) {
+                        area.catalog().write(directory, file, body.length(), body);
+                    } else {
+                        area.catalog().create(directory, file, body.length(), body);
+                    }
                     return new Empty();
                 })
                 .onComplete(result -> {

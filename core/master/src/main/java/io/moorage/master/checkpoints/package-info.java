@@ -1,4 +1,4 @@
-/** The area of the cluster's store in which engines keep their checkpoints. */
+/** The area of the cluster's store in which tasks keep files, such as an engine's checkpoints or a database's backups. */
 @NullMarked
 package io.moorage.master.checkpoints;
 

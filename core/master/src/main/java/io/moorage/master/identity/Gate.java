@@ -175,7 +175,7 @@ public final class Gate {
                 && (permission.scheme() == Permission.Scheme.NATIVE || permission == Permission.MESOS_FRAMEWORK);
         var outOfScope = caller.scope()
                 .flatMap(scope -> ScopedRequests.denial(
-                        scope, context.request(), loop.published().state().decided()));
+                        scope, context.request(), caller, loop.published().state()));
         if (outOfScope.isPresent()) {
             json(context, 403, outOfScope.get());
         } else if (!allowedByMesos) {

@@ -1,7 +1,7 @@
 package io.moorage.master.identity;
 
 import io.moorage.api.TokenScope;
-import io.moorage.engine.state.Decided;
+import io.moorage.engine.state.ClusterState;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -29,12 +29,15 @@ final class ScopedRequests {
             "GET /moorage/v1/agents" + SEGMENT + "/metrics",
             "GET /moorage/v1/discovery/prometheus");
 
-    private static final Pattern ENGINE = anyOf("(GET|PUT|DELETE) /moorage/v1/store/checkpoints(" + SEGMENT + "){1,2}");
+    private static final Pattern ENGINE = anyOf(
+            "GET /moorage/v1/store/checkpoints" + SEGMENT,
+            "(GET|PUT|DELETE) /moorage/v1/store/checkpoints" + SEGMENT + SEGMENT);
 
     private ScopedRequests() {}
 
     /** Returns why the scope does not allow the request; empty if it does. */
-    static Optional<String> denial(TokenScope scope, HttpServerRequest request, Decided decided) {
+    static Optional<String> denial(TokenScope scope, HttpServerRequest request, Caller caller, ClusterState state) {
+        var decided = state.decided();
         var method = request.method().name();
         var line = method + " " + request.path();
         Supplier<String> atCatalog = () -> PluginDeclarations.of(decided)
@@ -49,7 +52,10 @@ final class ScopedRequests {
             case MONITORING ->
                 MONITORING.matcher(line).matches() || atCatalog.get().equals("GET /prometheus");
             case ENGINE ->
-                ENGINE.matcher(line).matches() || PluginDeclarations.of(decided).isOfTasks(request.path());
+                ENGINE.matcher(line).matches()
+                        || (PluginDeclarations.of(decided).isOfTasks(request.path())
+                                && TokenHoldingTask.storeDirectory(caller, state)
+                                        .isEmpty());
         };
         return allowed
                 ? Optional.empty()

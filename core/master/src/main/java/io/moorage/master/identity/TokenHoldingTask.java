@@ -62,6 +62,17 @@ public record TokenHoldingTask(TokenScope scope, Role role, AgentId agentId, Tas
                 : caller.principal().map(principal -> Submitters.current(state.decided(), principal));
     }
 
+    /** Returns the directory in the store to which a task's definition limits the caller. A task that is gone reaches none. */
+    public static Optional<String> storeDirectory(Caller caller, ClusterState state) {
+        return caller.token()
+                .flatMap(TokenHoldingTask::parse)
+                .filter(holder -> holder.scope() == TokenScope.ENGINE)
+                .flatMap(holder -> holder.task(state)
+                        .map(task -> Optional.ofNullable(
+                                task.info().command().environment().get(TaskToken.STORE_VARIABLE)))
+                        .orElse(Optional.of("")));
+    }
+
     private Optional<LiveTask> task(ClusterState state) {
         return state.agent(agentId).map(agent -> agent.tasks().get(key));
     }

@@ -257,6 +257,7 @@ final class ProblemFinder {
                             row.title() + " has an undelivered notification",
                             error)));
             var runs = new RunProblems(row, now);
+            runs.fault().ifPresent(problems::add);
             runs.skipped().ifPresent(problems::add);
             runs.failed(explain).ifPresent(problems::add);
             var title = WORKLOAD_TITLES.get(row.status());

@@ -19,7 +19,7 @@ record RunProblems(WorkloadRow row, Instant now) {
     /** Returns whether an alert can concern this row, apart from a service's outage. */
     boolean mayAlert() {
         return row.notifyError().isPresent()
-                || Stream.of(skipped(), failed(same -> same), recovered())
+                || Stream.of(fault(), skipped(), failed(same -> same), recovered())
                         .flatMap(Optional::stream)
                         .anyMatch(problem -> !problem.alertKey().isEmpty());
     }
@@ -53,6 +53,15 @@ record RunProblems(WorkloadRow row, Instant now) {
         return row.changedAt()
                 .filter(at -> lastResultIs("succeeded") && alerted() && now.isBefore(at.plus(ALERTED_FOR)))
                 .map(at -> failure("A later run has succeeded."));
+    }
+
+    /** Returns a lasting fault that the kind reports. A webhook of the workload's own is not told of it, so it is always alerted. */
+    Optional<Problem> fault() {
+        return row.details()
+                .optional("alert")
+                .map(cause -> new Problem(
+                                false, "unhealthy", row.subject(), row.title() + " needs attention", cause.asText())
+                        .alertedAs("fault"));
     }
 
     Optional<Problem> skipped() {

@@ -10,7 +10,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class CheckpointCatalogTest {
@@ -18,6 +20,7 @@ class CheckpointCatalogTest {
     private static final CheckpointDirectory RED = new CheckpointDirectory(new Role("red"), ID);
     private static final CheckpointDirectory CHILD = new CheckpointDirectory(new Role("red/child"), ID);
     private static final CheckpointDirectory BLUE = new CheckpointDirectory(new Role("blue"), ID);
+    private static final CheckpointDirectory DATABASE = new CheckpointDirectory(new Role("red"), "postgres.shop.db");
 
     private final FakeObjectStore store = new FakeObjectStore();
 
@@ -57,6 +60,34 @@ class CheckpointCatalogTest {
         catalog.delete(CHILD, "b");
         write(catalog, RED, "c");
         assertThat(catalog.usage()).containsEntry(RED.role(), 10L).containsEntry(BLUE.role(), 5L);
+    }
+
+    @Test
+    void shouldKeepANamedDirectoryAndNeverReplaceAFileThatIsCreated() throws IOException {
+        var catalog = leader("one");
+        write(catalog, DATABASE, "a");
+        catalog.sweep(id -> false);
+
+        assertThatThrownBy(() -> leader("one").create(DATABASE, "a", 0, InputStream.nullInputStream()))
+                .hasMessageContaining("it exists");
+        catalog.create(DATABASE, "b", 0, InputStream.nullInputStream());
+        assertThat(catalog.list(DATABASE)).isEqualTo(Map.of("a", 5L, "b", 0L));
+        catalog.deleteAll(DATABASE);
+        assertThat(leader("one").sizes()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepASourceOverAFailoverUntilItExpiresOrTheFirstWrite() throws IOException {
+        var copy = new CheckpointDirectory(new Role("red"), "postgres.copy");
+        var source = new CheckpointCatalog.Source(DATABASE, Instant.EPOCH.plusSeconds(60));
+        assertThatThrownBy(() -> leader("one").setSource(copy, source)).hasMessageContaining("has no files");
+        write(leader("one"), DATABASE, "a");
+        leader("one").setSource(copy, source);
+
+        assertThat(leader("one").source(copy, Instant.EPOCH)).contains(DATABASE);
+        assertThat(leader("one").source(copy, source.until())).isEmpty();
+        write(leader("one"), copy, "a");
+        assertThat(leader("one").source(copy, Instant.EPOCH)).isEmpty();
     }
 
     @Test

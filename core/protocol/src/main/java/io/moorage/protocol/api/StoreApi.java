@@ -117,34 +117,63 @@ public final class StoreApi {
 
     private static final String CHECKPOINT_FILE = "/store/checkpoints/{directory}/{fileName}";
     private static final Parameter OWNER =
-            Parameter.text("role", "The role of the engine.").required();
+            Parameter.text("role", "By default, the token's only role, or else `*`.");
+    private static final Parameter SOURCE = Parameter.flag("source", "Read the directory's source instead.");
+    private static final String NO_SOURCE = "The directory has no source.";
 
-    public static final Operation<Empty, CheckpointFiles> LIST_CHECKPOINT_FILES = Operation.get(
-                    "/store/checkpoints/{directory}", READ, "List the files of an engine's checkpoints")
+    public static final Operation<Empty, StoreDirectories> LIST_STORE_DIRECTORIES = Operation.get(
+                    "/store/checkpoints", READ, "List the directories of the caller's workloads, except engines")
             .needs(LEADER)
             .onStandby(FORWARD)
-            .with(OWNER, Parameter.text("prefix", "The start of their names."))
-            .returns(CheckpointFiles.class);
+            .returns(StoreDirectories.class);
 
-    public static final Operation<Empty, Void> READ_CHECKPOINT_FILE = Operation.get(
-                    CHECKPOINT_FILE, READ, "Download a file of an engine's checkpoints")
-            .needs(LEADER)
-            .onStandby(FORWARD)
-            .with(OWNER, Parameter.integer("offset", ""))
-            .returns(media("application/octet-stream"));
-
-    public static final Operation<Void, Empty> WRITE_CHECKPOINT_FILE = Operation.put(
-                    CHECKPOINT_FILE, WRITE, "Create or replace a file of an engine's checkpoints")
+    public static final Operation<DirectorySource, Empty> SET_DIRECTORY_SOURCE = Operation.post(
+                    "/store/checkpoints/{directory}",
+                    WRITE,
+                    "Let a directory's tasks read another until their first write, for at most a day")
             .needs(LEADER)
             .onStandby(FORWARD)
             .with(OWNER)
+            .accepts(DirectorySource.class)
+            .or(404, "The source has no files.")
+            .returns(Empty.class);
+
+    public static final Operation<Empty, Empty> DELETE_STORE_DIRECTORY = Operation.delete(
+                    "/store/checkpoints/{directory}", WRITE, "Delete a workload's directory, if it exists")
+            .needs(LEADER)
+            .onStandby(FORWARD)
+            .with(OWNER)
+            .returns(Empty.class);
+
+    public static final Operation<Empty, CheckpointFiles> LIST_CHECKPOINT_FILES = Operation.get(
+                    "/store/checkpoints/{directory}", READ, "List the files of a workload's directory")
+            .needs(LEADER)
+            .onStandby(FORWARD)
+            .with(OWNER, SOURCE, Parameter.text("prefix", "The start of their names."))
+            .or(410, NO_SOURCE)
+            .returns(CheckpointFiles.class);
+
+    public static final Operation<Empty, Void> READ_CHECKPOINT_FILE = Operation.get(
+                    CHECKPOINT_FILE, READ, "Download a file of a workload's directory")
+            .needs(LEADER)
+            .onStandby(FORWARD)
+            .with(OWNER, SOURCE, Parameter.integer("offset", ""))
+            .or(410, NO_SOURCE)
+            .returns(media("application/octet-stream"));
+
+    public static final Operation<Void, Empty> WRITE_CHECKPOINT_FILE = Operation.put(
+                    CHECKPOINT_FILE, WRITE, "Create or replace a file of a workload's directory")
+            .needs(LEADER)
+            .onStandby(FORWARD)
+            .with(OWNER, Parameter.flag("replace", "With `false`, an existing file stays."))
             .accepts(media("application/octet-stream"))
+            .or(409, "The file exists, or is being created.")
             .or(411, "The request has no Content-Length.")
             .or(413, "The file exceeds its limit or the quota.")
             .returns(Empty.class);
 
     public static final Operation<Empty, Empty> DELETE_CHECKPOINT_FILE = Operation.delete(
-                    CHECKPOINT_FILE, WRITE, "Delete a file of an engine's checkpoints, if it exists")
+                    CHECKPOINT_FILE, WRITE, "Delete a file of a workload's directory, if it exists")
             .needs(LEADER)
             .onStandby(FORWARD)
             .with(OWNER)
@@ -178,7 +207,14 @@ public final class StoreApi {
 
             List<String> warnings) {}
 
-    public record CheckpointFiles(List<CheckpointFile> files) {}
+    public record StoreDirectories(List<StoreDirectory> directories) {}
+
+    public record StoreDirectory(
+            @Field("`KIND.ID`, with a dot for each slash.") String name, String role, long bytes) {}
+
+    public record DirectorySource(String name, String role) {}
+
+    public record CheckpointFiles(String directory, List<CheckpointFile> files) {}
 
     public record CheckpointFile(String name, long bytes) {}
 

@@ -216,6 +216,12 @@ public final class ListEntry {
         return this;
     }
 
+    /** Reports a fault that is a problem, and is alerted, for as long as it lasts and whatever the status. */
+    ListEntry alert(String cause) {
+        json.withObjectProperty("details").put("alert", shorten(cause, MESSAGE_LENGTH_MAX));
+        return this;
+    }
+
     /** Returns what the row means for notifications. */
     public Observation observation() {
         var status = Status.valueOf(json.path("status").asText().toUpperCase(Locale.ROOT));

@@ -42,6 +42,7 @@ public final class Workload {
     private final Set<AgentId> volumeAgents = new HashSet<>();
     private Optional<State> state = Optional.empty();
     private Optional<String> fault = Optional.empty();
+    private Optional<String> alert = Optional.empty();
     private Optional<TaskId> failedTask = Optional.empty();
     private List<Action> actions = List.of();
     private Optional<BiConsumer<Change, TaskId>> replacement = Optional.empty();
@@ -84,6 +85,17 @@ public final class Workload {
     public Workload fault(String text) {
         fault = fault.or(() -> Optional.of(text));
         return note(text);
+    }
+
+    /**
+     * Adds a {@link #fault} that needs a person, such as backups that fail. The first one is a problem of the cluster, and is alerted.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Workload alert(String text) {
+        alert = alert.or(() -> Optional.of(text));
+        return fault(text);
     }
 
     /** Marks a workload that works while its size changes. It is shown as scaling instead of starting. */
@@ -525,6 +537,7 @@ public final class Workload {
                                 : ListEntry.Status.valueOf(state().name()),
                         json.path("message").asText());
         failedTask.ifPresent(entry::failedTask);
+        alert.ifPresent(entry::alert);
         if (json.has("revocable")) {
             entry.revocable(json.path("evictions").asInt());
         }

@@ -139,7 +139,7 @@ public final class TaskFields {
             Field.choice(
                     "token",
                     Stream.of(TokenScope.values()).map(TokenScope::word).toList(),
-                    "Gives each task a token for its role, which is renewed until the task ends. The sandbox's directory .moorage-access has the files token, authority.pem and masters, whose paths are in MOOR_TOKEN_FILE, MOOR_CA_FILE and MOOR_MASTER_FILE. Reread the token for each request, as moor and the Python client do. Without an image, MOORAGE_CLI has the path of the agent's moor. 'engine' reaches only the records and checkpoints of the role's engines."),
+                    "Gives each task a token for its role, which is renewed until the task ends. The sandbox's directory .moorage-access has the files token, authority.pem and masters, whose paths are in MOOR_TOKEN_FILE, MOOR_CA_FILE and MOOR_MASTER_FILE. Reread the token for each request, as moor and the Python client do. Without an image, MOORAGE_CLI has the path of the agent's moor. 'engine' reaches only the records and checkpoints of the role's engines, or only the store's directory that the variable MOORAGE_STORE_DIRECTORY names."),
             Field.duration("stopTimeout", 0, "The time between SIGTERM and SIGKILL.")
                     .byDefault("30s")
                     .formerly(
