@@ -29,7 +29,11 @@ public record Postgres(
         @FieldInfo(value = "When a member that is unreachable or cannot catch up is rebuilt.", byDefault = "5m", min = 10)
         Duration lostAfter,
 
-        @FieldInfo("Selects the agents, as in a service.") List<List<String>> constraints) {
+        @FieldInfo("Selects the agents, as in a service.") List<List<String>> constraints,
+
+        @FieldInfo(value = "The base backups and the log in the cluster's store.", byDefault = "{}") Backups.Policy backups,
+
+        @FieldInfo("Starts a new database from another's backups.") Optional<Backups.Restore> restore) {
     public Postgres {
         if (instances % 2 == 0) {
             throw new IllegalArgumentException("an even number of members survives no more failures than one fewer. Use 1, 3 or 5.");

@@ -1,5 +1,7 @@
 package io.moorage.postgres;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.operator.OperatorHooks;
 import io.moorage.workload.operator.StoredWorkload;
@@ -23,13 +25,23 @@ final class PostgresHooks implements OperatorHooks {
     @Override
     public void addToReport(StoredWorkload workload, Workload report) {
         status(workload).faults().forEach(report::fault);
+        backupAlert(workload).ifPresent(report::alert);
+    }
+
+    private static Optional<String> backupAlert(StoredWorkload workload) {
+        return Optional.of(status(workload).backups().alert()).filter(text -> !text.isEmpty());
+    }
+
+    @Override
+    public Optional<ObjectNode> submissionOf(String action, JsonNode arguments, StoredWorkload workload) {
+        return Backups.submission(action, arguments, workload, status(workload).backups());
     }
 
     @Override
     public void addDetails(StoredWorkload workload, Workload report) {
         var status = status(workload);
         if (status.version() > 0) {
-            report.detail("version", "PostgreSQL " + status.version()).detail("last backup", Backups.summary(status.backups()));
+            report.detail("version", "PostgreSQL " + status.version()).detail("last backup", Backups.summary(status.backups(), workload.now()));
         }
         report.table(
                 List.of("MEMBER", "HOST", "ROLE", "LAG"),
@@ -50,7 +62,7 @@ final class PostgresHooks implements OperatorHooks {
     @Override
     public Optional<Page> page(StoredWorkload workload) {
         var status = status(workload);
-        var page = new Page(Content.of("PostgreSQL").detail("Last backup: " + Backups.summary(status.backups())))
+        var page = new Page(Content.of("PostgreSQL").detail("Last backup: " + Backups.summary(status.backups(), workload.now())))
                 .status(workload.state().name().toLowerCase(Locale.ROOT))
                 .scalable("A database has 1, 3 or 5 members.")
                 .removal("Remove", "The database stops. Its volumes, backups and secrets are kept.");
@@ -58,6 +70,7 @@ final class PostgresHooks implements OperatorHooks {
             page.reason(workload.message());
         }
         status.faults().forEach(page::notice);
+        backupAlert(workload).ifPresent(page::notice);
         page.tab("members", "Members")
                 .table(new PageTable<>("Members", status::members, member -> "m" + member.index())
                         .column("Member", member -> Content.of("m" + member.index()).detail(member.host()))

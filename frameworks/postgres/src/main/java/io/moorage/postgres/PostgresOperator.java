@@ -75,8 +75,8 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
         // No application may log in to a new database before its commits are replicated.
         var open = instance.filter(any -> Credentials.ready(status.credentials()) || (configured && (count == 1 || members.sync().isPresent())));
         var credentials = Credentials.advance(context, status.credentials(), open, postgres.instances());
-        var backups = Backups.advance(postgres, context, status.backups(), instance);
-        var faults = Stream.concat(faults(described, systemId, context), Backups.faults(backups).stream()).toList();
+        var backups = Backups.advance(postgres, context, status.backups(), instance, systemId.isEmpty());
+        var faults = faults(described, systemId, context).toList();
         var next = new Status(
                 systemId,
                 primary.map(report -> report.json().path("version").asInt()).orElse(status.version()),
@@ -191,7 +191,8 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
     }
 
     private static void setState(Status status, Members members, boolean settled, Context context) {
-        var problem = members.reports().stream().flatMap(report -> report.problem(status.systemId()).stream()).findFirst();
+        var problem = members.reports().stream().flatMap(report -> report.problem(status.systemId()).stream()).findFirst()
+                .or(() -> Optional.of(status.backups().failure()).filter(failure -> !failure.isEmpty()));
         var waiting = status.members().stream().filter(member -> member.is(Status.Member.STARTING, Status.Member.LOST)).findFirst();
         if (problem.isPresent()) {
             context.state(Workload.State.FAILED, problem.get());

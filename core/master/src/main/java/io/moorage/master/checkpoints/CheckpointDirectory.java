@@ -14,8 +14,8 @@ record CheckpointDirectory(Role role, String id) {
     /** Has one object for each directory, because a store cannot list directories. */
     static final String MARKERS = BundleStore.ENGINES;
 
-    /** With the digest of the role, it fills one name of a key. */
-    private static final int ID_LENGTH_MAX = 135;
+    /** With the digest of the role and the suffix of encryption, it must fit into one name of a key. */
+    private static final int ID_LENGTH_MAX = 120;
 
     CheckpointDirectory {
         if (id.length() > ID_LENGTH_MAX || !id.matches("[0-9a-f]{16,64}|[a-z0-9][a-z0-9-]*\\.[\\w.-]+")) {

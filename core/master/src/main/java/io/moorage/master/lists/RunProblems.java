@@ -55,7 +55,7 @@ record RunProblems(WorkloadRow row, Instant now) {
                 .map(at -> failure("A later run has succeeded."));
     }
 
-    /** Returns a lasting fault that the kind reports. A webhook of the workload's own is not told of it, so it is always alerted. */
+    /** Returns a lasting fault that the kind reports. It is alerted even if the workload has a webhook of its own. */
     Optional<Problem> fault() {
         return row.details()
                 .optional("alert")

@@ -153,7 +153,7 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             "checkpoint-quota",
             SettingType.SIZE,
             "100GB",
-            "size of the checkpoints of one top-level role's engines, beyond which new ones fail");
+            "size of one top-level role's checkpoints and database backups, beyond which new ones fail");
 
     public static final Setting<String> ARCHIVE = new Setting<>(
             "archive",

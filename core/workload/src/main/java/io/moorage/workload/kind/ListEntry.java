@@ -225,6 +225,9 @@ public final class ListEntry {
     /** Returns what the row means for notifications. */
     public Observation observation() {
         var status = Status.valueOf(json.path("status").asText().toUpperCase(Locale.ROOT));
+        if (status == Status.READY && json.path("details").has("alert")) {
+            return new Observation(Condition.FAILED, json.at("/details/alert").asText(), Optional.empty());
+        }
         var condition = switch (status) {
             case CRASHING -> Condition.CRASHING;
             case STUCK, FAILED -> Condition.FAILED;

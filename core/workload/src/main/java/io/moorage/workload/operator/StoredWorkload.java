@@ -6,6 +6,7 @@ import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.Workload;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,11 @@ public final class StoredWorkload {
 
     public Role role() {
         return owner.role();
+    }
+
+    /** Returns the time of the request. */
+    public Instant now() {
+        return turn.now();
     }
 
     /** Returns the complete definition. */
