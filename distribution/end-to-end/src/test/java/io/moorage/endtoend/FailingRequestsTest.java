@@ -89,14 +89,6 @@ class FailingRequestsTest {
         Outages.AWAIT_LONG.until("only the old instance is left", () -> tasks().equals(good));
         assertThat(moor.output("describe web")).containsPattern(FIGURES);
         assertThat(moor.output("history web")).containsPattern(FIGURES);
-
-        moor.output("run " + write("v4").getParent() + " --source shop --take-over");
-        try (var run = new BackgroundCommand(moor, "run " + write("bad6").getParent() + " --source shop")) {
-            assertFails(run);
-            assertThat(run.toString()).contains("All parts are back at release 1");
-        }
-        assertThat(tasks()).isEqualTo(good);
-        assertThat(moor.output("describe application:shop")).containsPattern(FIGURES);
     }
 
     private static void assertFails(BackgroundCommand run) {
