@@ -141,7 +141,7 @@ class RepositoryTest {
         assertThat(git.statusesOf(first))
                 .containsExactly("pending Releasing to shop/staging.", "success Release 1 of shop/staging runs.");
         assertThat(children()).containsExactly("/shop-git", "shop/staging");
-        assertThat(git.secretCalls).contains("DELETE secrets/key red/env.shop.pr-7").noneMatch(call -> call.matches("DELETE.*staging"));
+        assertThat(git.secretCalls).contains("DELETE secrets/key red/env.shop.pr-7").noneMatch(call -> call.matches("DELETE.*[.]staging"));
     }
 
     @Test
@@ -263,6 +263,17 @@ class RepositoryTest {
 
         assertThat(shop.running()).contains("v1", "v2");
         assertThat(git.statusesOf(git.branches.get("main"))).singleElement().asString().startsWith("success");
+    }
+
+    @Test
+    void shouldSkipARequestWhoseDescriptionIsTooLongToRead() {
+        git.pull(1, commit("long"), true, "open");
+        git.oversized = 1;
+        define(PREVIEWS);
+
+        preview(2, "v2");
+
+        assertThat(target("#1")).isEmpty();
     }
 
     @Test

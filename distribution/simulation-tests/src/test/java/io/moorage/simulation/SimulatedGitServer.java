@@ -42,6 +42,9 @@ final class SimulatedGitServer {
     /** The status of every response, or 200. */
     int apiStatus = 200;
 
+    /** The request that makes a response too long. */
+    int oversized;
+
     int hooksAdded;
     String roleWithoutSecret = "";
 
@@ -118,18 +121,20 @@ final class SimulatedGitServer {
             case "hook" -> JsonText.object().put("id", ++hooksAdded);
             default -> JsonText.object();
         };
-        return new CommandResult(0, "200\n" + JsonText.print(body));
+        boolean cut = body.findValuesAsText("number").contains(Integer.toString(oversized));
+        return new CommandResult(0, "200\n" + (cut ? "[{" : JsonText.print(body)));
     }
 
     private JsonNode get(String path) {
         if (path.startsWith("/pulls?")) {
             int page = Integer.parseInt(path.replaceFirst(".*page=", ""));
+            long size = Long.parseLong(path.replaceFirst(".*limit=(\\d+).*", "$1"));
             return JsonText.array()
                     .addAll(pulls.values().stream()
                             .filter(pull -> pull.path("state").asText().equals("open")
                                     && !unlisted.contains(pull.path("number").asInt()))
-                            .skip((page - 1) * 10L)
-                            .limit(10)
+                            .skip((page - 1) * size)
+                            .limit(size)
                             .toList());
         }
         return path.startsWith("/pulls/")

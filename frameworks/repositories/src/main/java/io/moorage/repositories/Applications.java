@@ -47,10 +47,6 @@ record Applications(Repository repository, Context context) {
     Child release(Target target) {
         var request = request(target, target.application(), repository.path());
         host(target).ifPresent(host -> request.put("host", host));
-        repository.previews()
-                .filter(any -> target.isPreview())
-                .flatMap(Repository.Previews::volumesFrom)
-                .ifPresent(from -> request.put("volumesFrom", from));
         return apply(target, target.application(), request, !target.isPreview());
     }
 

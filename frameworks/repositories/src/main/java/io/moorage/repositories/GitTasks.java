@@ -10,7 +10,7 @@ final class GitTasks {
     /** The file that a checkout leaves in its sandbox. */
     static final String ARCHIVE = "source.tar";
 
-    /** Users' text reaches it only as arguments. The secrets are files, so that no process shows them. */
+    /** Users' text reaches it only as arguments. Secrets pass only through pipes, because readers of the sandbox must not find them. */
     static final String SCRIPT = """
             set -eu
             cd "$MESOS_SANDBOX"
@@ -23,12 +23,12 @@ final class GitTasks {
             # Prints the HTTP status, and then the body.
             request() {
               need curl
-              printf 'Authorization: Bearer %s\\n' "$(secret token)" >headers
               [ ! -f ca.pem ] || set -- --cacert ca.pem "$@"
               : >response
-              curl -q -sS -g --max-time 30 --max-filesize 10000000 -H @headers -H 'Accept: application/json' \\
+              printf 'Authorization: Bearer %s\\n' "$(secret token)" | curl -q -sS -g --max-time 30 -H @- -H 'Accept: application/json' \\
                 -H 'Content-Type: application/json' -o response -w '%{http_code}\\n' "$@"
-              cat response
+              head -c 600000 response
+              rm response
             }
 
             checkout() {
@@ -72,17 +72,16 @@ final class GitTasks {
                 if grep -q '^20[01]$' result; then printf %s "$*" >sent; fi
                 cat result ;;
               hook)
-                { printf %s "$2"; secret webhook | sed 's/[\\\\"]/\\\\&/g' | tr -d '\\n'; printf %s "$3"; } >body
-                request --url "$1" --data-binary @body ;;
+                { printf %s "$2"; secret webhook | sed 's/[\\\\"]/\\\\&/g' | tr -d '\\n'; printf %s "$3"; } |
+                  request --url "$1" --data-binary @/dev/fd/3 3<&0 ;;
               credential) [ "$2" != get ] || printf 'username=%s\\npassword=%s\\n' "$1" "$(secret token)" ;;
               ssh)
                 need ssh
-                if [ -f ssh-key ]; then
-                  { tr -d '\\r' <ssh-key; echo; } >identity
-                  set -- -i "$PWD/identity" -o IdentitiesOnly=yes "$@"
-                fi
                 [ ! -f known-hosts ] || set -- -o UserKnownHostsFile=known-hosts "$@"
-                exec ssh -o BatchMode=yes -o StrictHostKeyChecking=yes -o ConnectTimeout=20 "$@" ;;
+                set -- ssh -o BatchMode=yes -o StrictHostKeyChecking=yes -o ConnectTimeout=20 "$@"
+                [ ! -f ssh-key ] || set -- ssh-agent sh git.sh with-key "$@"
+                exec "$@" ;;
+              with-key) { tr -d '\\r' <ssh-key; echo; } | SSH_ASKPASS_REQUIRE=never ssh-add -q - >&2; exec "$@" ;;
             esac
             """;
 

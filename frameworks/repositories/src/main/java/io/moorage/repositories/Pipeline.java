@@ -121,7 +121,10 @@ final class Pipeline {
     private Target checkOut() {
         // Each commit is tested in a new environment.
         boolean clean = applications.destroy(target.testApplication());
-        var secrets = copySecrets();
+        var secrets = clean && (repository.test().isEmpty()
+                        || api.removeSecrets(target.testApplication(), applications.role(target.testApplication())))
+                ? copySecrets()
+                : Optional.<String>empty();
         var refusal = applications.refusal(checkoutName());
         if (refusal.isPresent()) {
             return next(Phase.FAILED, "Cannot check out the commit. " + refusal.get());
@@ -129,7 +132,7 @@ final class Pipeline {
         if (target.run().bundle().isEmpty()) {
             return fetch();
         }
-        if (!clean || secrets.isEmpty()) {
+        if (secrets.isEmpty()) {
             return next(Phase.CHECKOUT, clean ? "" : "Removing the previous test.");
         }
         if (!secrets.get().isEmpty()) {

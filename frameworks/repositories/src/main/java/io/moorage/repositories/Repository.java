@@ -82,10 +82,7 @@ public record Repository(
             int max,
 
             @FieldInfo("The values of ${var.NAME}. PREVIEW_HOST has the preview's host name.")
-            Map<String, String> variables,
-
-            @FieldInfo("The application or environment from whose snapshots new volumes start.")
-            Optional<String> volumesFrom) {}
+            Map<String, String> variables) {}
 
     public Repository {
         var remote = Remote.parse(url);

@@ -89,18 +89,19 @@ final class Scanner {
             return scan;
         }
         var page = found.get().body();
-        if (!found.get().ok() || !page.isArray()) {
-            // Long descriptions can exceed the limit of a command's output.
-            return found.get().ok() && scan.pageSize() > 1
-                    ? scan.withSinglePages()
-                    : fail("Cannot list the pull requests. " + found.get().cause());
+        if (!found.get().ok()) {
+            return fail("Cannot list the pull requests. " + found.get().cause());
+        }
+        // Long descriptions can exceed the limit of a command's output. A request that does so by itself is skipped.
+        if (!page.isArray() && scan.pageSize() > 1) {
+            return scan.withSinglePages();
         }
         var open = new ArrayList<>(scan.open());
         page.valueStream().flatMap(json -> api.readPull(json).stream()).forEach(pull -> {
             open.add(pull.source().pull());
             targets.pullIs(pull);
         });
-        boolean more = page.size() >= scan.pageSize() && scan.position() * scan.pageSize() < PULLS_MAX;
+        boolean more = (!page.isArray() || page.size() >= scan.pageSize()) && scan.position() * scan.pageSize() < PULLS_MAX;
         return more
                 ? scan.withOpen(open).at(Scan.Step.PULLS, scan.position() + 1)
                 : scan.withOpen(open).at(Scan.Step.MISSING_PULLS, 0);

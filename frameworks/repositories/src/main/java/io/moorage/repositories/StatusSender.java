@@ -110,7 +110,8 @@ final class StatusSender {
     private void accept(GitClient.Response response, Instant now) {
         // GitLab rejects a state that the commit already has.
         boolean done = response.ok() || response.cause().contains("Cannot transition status");
-        boolean refused = response.status() == 401 || response.status() == 403;
+        // GitLab forbids single branches, which must not hold up the others.
+        boolean refused = response.status() == 401 || (response.status() == 403 && response.cause().contains("rate limit"));
         problem = done ? "" : response.cause();
         if (response.temporary() || refused) {
             retryAt = now.plus(refused ? RETRY_REFUSED : RETRY);

@@ -103,7 +103,7 @@ final class Targets {
         var known = find(name);
         boolean sameCommit = known.filter(old -> old.commit().equals(pull.commit()) && old.phase() != Phase.CLOSED)
                 .isPresent();
-        var settings = settings(List.of(previews.routes(), new TreeMap<>(previews.variables()), previews.volumesFrom()));
+        var settings = settings(List.of(previews.routes(), new TreeMap<>(previews.variables())));
         boolean stale = !pull.changedAt().plus(previews.expire()).isAfter(now);
         if (sameCommit && stale && known.get().phase() == Phase.EXPIRED && byName.size() > TARGETS_MAX / 4) {
             close(pull.source().pull()); // It makes room, and returns with its next change.
@@ -177,7 +177,7 @@ final class Targets {
             String name, String application, Target.Source source, String commit, String title, String settings, Phase phase) {
         var old = find(name);
         old.filter(before -> !before.commit().equals(commit))
-                .ifPresent(before -> cancel(before, "Replaced by the commit %.10s.".formatted(commit)));
+                .ifPresent(before -> cancel(before, "Replaced by the commit %.10s.%s".formatted(commit, before.phase() == Phase.RELEASING ? " Its release had begun, and serves until a newer one." : "")));
         var message = phase == Phase.APPROVAL
                 ? "Comes from a fork. To run it: moor repository approve %s --pull %d --commit %s"
                         .formatted(id, source.pull(), commit)
