@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.UserAcl;
 import io.moorage.applications.ApplicationOperator;
@@ -206,6 +207,18 @@ class ReleaseTest {
         assertThat(shop.submit("shop", "").body()).contains("either 'parts' or 'archive'");
         assertThat(shop.submit("shop", "'expire': '1d'", DB).body()).contains("Only an environment");
         assertThat(cluster.state()).isEqualTo(state);
+    }
+
+    @Test
+    void shouldGiveAnEnvironmentsOwnTokenOnlyHostNamesWithItsName() {
+        var rules = new LaunchRules(Optional.empty(), false, true, Map.of("proxy_hosts", List.of("*.example.org")));
+        var policy = new LaunchPolicy(Map.of(new Role("red"), rules), Optional.empty(), false);
+        cluster.actAs(Requester.of(List.of(new Role("red/env.shop.pr-7")), policy));
+        var services = SimulatedApplications.WORKLOADS + "service";
+        var web = service("web-pr-7", "web", "'port': 80, 'routes': ['%s.example.org']").replace('\'', '"');
+
+        assertThat(cluster.put(services, web.formatted("shop-pr-70")).body()).contains("Use one with 'pr-7' in it");
+        assertThat(cluster.put(services, web.formatted("shop-pr-7")).status()).isEqualTo(201);
     }
 
     @Test

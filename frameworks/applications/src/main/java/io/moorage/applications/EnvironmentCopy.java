@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /** Moves a part into an environment. Its role then separates its volumes, secrets, names and network. */
 final class EnvironmentCopy {
@@ -68,9 +67,7 @@ final class EnvironmentCopy {
     /** What the files have word for word is production's, even if it has the environment's name in it. */
     private static boolean isOwn(String text, String written, Environment environment) {
         return !written.contains(text.toLowerCase(Locale.ROOT))
-                && Pattern.compile("(?<![a-z0-9])" + environment.name() + "(?![a-z0-9])")
-                        .matcher(text)
-                        .find();
+                && environment.isNamedIn(text);
     }
 
     /** A directory of the agents is outside every role, so both copies would write to the same one. */

@@ -179,6 +179,19 @@ class TrafficRollbackTest extends RequestScenario {
     }
 
     @Test
+    void shouldNotBlameAVersionForTheRequestsOfAStickyClient() {
+        var sticky = ",'proxy':{'sticky':true}";
+        run(web("shop:1", 1, "") + sticky, 201);
+        pass(20);
+        errorRates.put("shop:2", 0.5);
+
+        run(web("shop:2", 1, "") + sticky, 200);
+        finish();
+
+        assertUpdated();
+    }
+
+    @Test
     void shouldNotBlameAFewBadRequests() {
         perSecond = 5;
         update(1, "", 0.5);

@@ -110,8 +110,10 @@ final class Pipeline {
                 : next(Phase.CHECKOUT, "");
     }
 
+    /** The time keeps a preview's code from taking the ID first. */
     private String checkoutId() {
-        return context.id() + "-checkout-" + target.run().number();
+        var time = Long.toString(target.run().startedAt().toEpochMilli(), Character.MAX_RADIX);
+        return "%s-checkout-%d-%s".formatted(context.id(), target.run().number(), time);
     }
 
     private String checkoutName() {

@@ -87,6 +87,11 @@ public record Environment(String application, String name) {
         return new Role(ServiceProtection.covers(base) ? base.value() + "/" + own : own);
     }
 
+    /** Returns whether a host name or path has this environment's name as a word. */
+    public boolean isNamedIn(String text) {
+        return Pattern.compile("(?<![a-z0-9])" + name + "(?![a-z0-9])").matcher(text).find();
+    }
+
     /** Returns the ID of a workload's copy, such as {@code shop/web-staging}. A suffix keeps it in its team's reserved IDs. */
     public String copyId(String id) {
         return id + "-" + name;

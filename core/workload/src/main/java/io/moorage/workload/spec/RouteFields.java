@@ -5,6 +5,7 @@ import io.moorage.api.Role;
 import io.moorage.api.SecretRules;
 import io.moorage.api.discovery.RoutedWorkload.Route;
 import io.moorage.api.discovery.RoutedWorkload.Settings;
+import io.moorage.api.tenancy.Environment;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.format.Values;
 import java.util.LinkedHashMap;
@@ -65,10 +66,18 @@ public final class RouteFields {
 
     /** Returns an error message if the launch policy does not grant the caller one of the host names. */
     public static Optional<String> violation(Requester caller, Role role, Stream<String> hosts) {
-        return caller.rules(role)
-                .flatMap(rules ->
-                        hosts.filter(host -> !rules.allowsProxyHost(host)).findFirst())
-                .map(host -> notGranted(role, host));
+        var rules = caller.rules(role);
+        // The code of an environment must not take the host names that production or another environment needs next.
+        var environment = Environment.of(role).filter(any -> caller.confined() && !caller.owns(Environment.baseOf(role)));
+        return hosts.flatMap(host -> rules
+                        .filter(own -> !own.allowsProxyHost(host))
+                        .map(any -> notGranted(role, host))
+                        .or(() -> environment
+                                .filter(own -> !own.isNamedIn(host))
+                                .map(own -> "Environment '%s' cannot have the host name '%.253s'. Use one with '%s' in it."
+                                        .formatted(own.id(), host, own.name())))
+                        .stream())
+                .findFirst();
     }
 
     /** Returns the message for a host name that the launch policy does not grant. */

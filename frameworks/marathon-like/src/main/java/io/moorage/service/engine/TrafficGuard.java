@@ -62,7 +62,10 @@ final class TrafficGuard {
         return step.comparison() != Deployment.Comparison.NONE
                 && step.stage() == deployment.stage()
                 && !deployment.halted()
-                && app.definition().networking().ports().stream().anyMatch(TrafficGuard::hasStatuses);
+                && app.definition().networking().ports().stream().anyMatch(TrafficGuard::hasStatuses)
+                // Sticky clients do not give both versions the same traffic: one that repeats a bad request would decide.
+                && app.definition().networking().ports().stream()
+                        .noneMatch(port -> port.exposure().proxy().sticky());
     }
 
     private static boolean hasStatuses(Networking.Port port) {
