@@ -80,8 +80,10 @@ class SecretCopiesTest {
         set(ops, "url", STAGING, "a:2fcfd0f60bc9713eb1f30080ae50dfd5cf82a1790751f4abf6116fccecda6e2f@b");
 
         assertThat(version("url", STAGING)).as("the same value adds no version").isEqualTo(1);
-        assertThat(ops.ask("PUT", path + "red/env.shop.other", body).statusCode()).isEqualTo(409);
-        assertThat(tokenFor("blue").ask("PUT", path + STAGING, body).statusCode()).isEqualTo(403);
+        assertThat(ops.ask("PUT", path + "red/env.shop.other", body).statusCode())
+                .isEqualTo(409);
+        assertThat(tokenFor("blue").ask("PUT", path + STAGING, body).statusCode())
+                .isEqualTo(403);
     }
 
     @Test

@@ -24,7 +24,9 @@ final class SeveralMasters implements AutoCloseable {
 
     /** @param plugins of each, for they share nothing */
     SeveralMasters(
-            Path data, Function<MasterAddress, Map<String, ? extends SchedulerFactory>> plugins, UnaryOperator<MasterConfig> more)
+            Path data,
+            Function<MasterAddress, Map<String, ? extends SchedulerFactory>> plugins,
+            UnaryOperator<MasterConfig> more)
             throws IOException {
         this.data = data;
         this.plugins = plugins;

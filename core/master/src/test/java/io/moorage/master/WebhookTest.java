@@ -103,7 +103,8 @@ class WebhookTest {
         Map.of(
                         "shop/github", signed(standby, "shop/github", SECRET, PUSH),
                         "default-role", signed(leader, "default-role", SECRET, PUSH),
-                        "github-form", signed(standby, "github-form", SECRET, form).header("Content-Type", formType),
+                        "github-form",
+                                signed(standby, "github-form", SECRET, form).header("Content-Type", formType),
                         "ping", signed(standby, "ping", SECRET, "").header("X-GitHub-Event", "ping"),
                         "gitea", hook(standby, "gitea", PUSH).header("X-Gitea-Signature", hex(SECRET, PUSH)),
                         "gitea-form",

@@ -1,7 +1,5 @@
 package io.moorage.simulation;
 
-import io.moorage.engine.change.SecretId;
-import io.moorage.engine.change.StoredSecret;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
@@ -21,6 +19,8 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.EngineConfig;
+import io.moorage.engine.change.SecretId;
+import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.turn.Turn;
 import io.moorage.grid.Copy;

@@ -1,8 +1,7 @@
 package io.moorage.simulation;
 
-import io.moorage.api.Blob;
-import java.util.stream.Stream;
 import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Role;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Holds back an agent's containers until the master has sent their secrets. Simulated values are not encrypted. */
 final class SimSecrets {

@@ -10,7 +10,8 @@ import picocli.CommandLine.Option;
 /** The options of {@code moor bench ingress}. */
 @Command(
         name = "ingress",
-        description = "Compare the proxy's request rate and latency with HAProxy's. Needs haproxy, nginx, wrk and h2load.")
+        description =
+                "Compare the proxy's request rate and latency with HAProxy's. Needs haproxy, nginx, wrk and h2load.")
 final class IngressCommand extends BenchCommand.WithData {
     /** Lets the proxy's token read the key for HTTPS. */
     private static final String KEY_RULE = """

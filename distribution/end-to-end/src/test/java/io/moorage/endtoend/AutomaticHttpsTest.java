@@ -127,7 +127,8 @@ class AutomaticHttpsTest {
             for (var host : List.of("login.test", "t-login.test")) {
                 team.await(curl(ingress, host) + " -i --http1.1", "HTTP/1.1 401");
                 team.await(curl(ingress, host) + " -i --http1.1 -u ann:sesame", "HTTP/1.1 503");
-                assertThat(plain(ingress, host + "/.well-known/acme-challenge/own")).contains("https://" + host);
+                assertThat(plain(ingress, host + "/.well-known/acme-challenge/own"))
+                        .contains("https://" + host);
             }
             team.await(curl(ingress, "t-own.test") + " -i", "HTTP/2 503");
             assertThat(plain(ingress, "closed.test/a")).contains("https://closed.test");

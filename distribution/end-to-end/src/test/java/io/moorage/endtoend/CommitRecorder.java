@@ -80,7 +80,10 @@ final class CommitRecorder {
     Duration awaitCommit(Instant since) {
         long now = System.currentTimeMillis();
         var ends = Outages.AWAIT_LONG
-                .until("a commit through the URL", this::throughUrl, all -> !all.isEmpty() && all.getLast().beganMillis() > now)
+                .until(
+                        "a commit through the URL",
+                        this::throughUrl,
+                        all -> !all.isEmpty() && all.getLast().beganMillis() > now)
                 .stream()
                 .map(Commit::endedMillis)
                 .toList();
@@ -94,7 +97,9 @@ final class CommitRecorder {
     /** Fails if the database lacks an acknowledged commit, or a former primary has acknowledged one that began under its successor. */
     int verify() {
         var commits = read();
-        var stored = team.output("moor postgres psql db -- -Atc 'table commits'").lines().collect(Collectors.toSet());
+        var stored = team.output("moor postgres psql db -- -Atc 'table commits'")
+                .lines()
+                .collect(Collectors.toSet());
         assertThat(commits.stream().filter(commit -> !stored.contains(commit.key())))
                 .as("acknowledged commits that are missing")
                 .isEmpty();
@@ -120,7 +125,11 @@ final class CommitRecorder {
                     .lines()
                     .map(line -> line.split(" ", -1))
                     .map(words -> new Commit(
-                            words[0], words[1], Integer.parseInt(words[2]), Long.parseLong(words[3]), Long.parseLong(words[4])))
+                            words[0],
+                            words[1],
+                            Integer.parseInt(words[2]),
+                            Long.parseLong(words[3]),
+                            Long.parseLong(words[4])))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -148,7 +148,9 @@ class FailingRequestsTest {
         moor.outputOnceReady("ps");
         var http = Ports.masterAddress();
         var proxy = start("proxy", "proxy --master %s --http %s".formatted(all, http));
-        Outages.AWAIT.reporting(proxy::output).until("the proxy listens", () -> proxy.output().contains("Proxy listening"));
+        Outages.AWAIT
+                .reporting(proxy::output)
+                .until("the proxy listens", () -> proxy.output().contains("Proxy listening"));
         return MasterAddress.parse(http, "the test").port();
     }
 

@@ -25,7 +25,9 @@ final class GitClone {
 
     /** Commits all changes, and returns the commit's ID. */
     String commit(String message) {
-        return run(shell.with("TEXT", message), "git add -A; git commit -q --allow-empty -m \"$TEXT\"; git rev-parse HEAD");
+        return run(
+                shell.with("TEXT", message),
+                "git add -A; git commit -q --allow-empty -m \"$TEXT\"; git rev-parse HEAD");
     }
 
     /** Sets a branch of the remote repository to the current commit, by force if necessary. */

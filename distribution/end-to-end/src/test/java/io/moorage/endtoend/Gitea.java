@@ -16,8 +16,8 @@ final class Gitea implements AutoCloseable {
     static final String STRANGER = "stranger";
 
     private static final Path PROGRAM = AuthorShell.ROOT.resolve(".build/gitea/bin/gitea");
-    private static final Path SCRIPT =
-            AuthorShell.ROOT.resolve("distribution/benchmarks/src/main/resources/io/moorage/benchmarks/cluster/gitea.sh");
+    private static final Path SCRIPT = AuthorShell.ROOT.resolve(
+            "distribution/benchmarks/src/main/resources/io/moorage/benchmarks/cluster/gitea.sh");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final TestHost host;
@@ -66,7 +66,8 @@ final class Gitea implements AutoCloseable {
 
     String knownHosts() {
         return "[%s]:%d %s"
-                .formatted(host.address(), sshPort, host.output("cat host_key.pub").strip());
+                .formatted(
+                        host.address(), sshPort, host.output("cat host_key.pub").strip());
     }
 
     String token(String user) {
@@ -114,8 +115,9 @@ final class Gitea implements AutoCloseable {
     /** Sends a request that must succeed to a path below {@code /api/v1}. */
     JsonNode call(String user, String method, String path, Map<String, ?> body) throws IOException {
         return JSON.readTree(host.with("BODY", JSON.writeValueAsString(body))
-                .output("curl -sS --fail-with-body -X %s -H \"Authorization: token $(<%s.token)\" --json \"$BODY\" '%s/api/v1/%s'"
-                        .formatted(method, user, url(), path)));
+                .output(
+                        "curl -sS --fail-with-body -X %s -H \"Authorization: token $(<%s.token)\" --json \"$BODY\" '%s/api/v1/%s'"
+                                .formatted(method, user, url(), path)));
     }
 
     static String repository(String name) {

@@ -62,7 +62,8 @@ class GrpcTest {
                 cluster.home(), "proxy", "proxy", "--master", cluster.address(), "--http", http, "--https", https);
         var certificate = TestCertificate.of("api.localhost");
         Files.writeString(cluster.home().resolve("ca.pem"), certificate.certificatePem());
-        var secret = "{\"value\": \"%s\"}".formatted(certificate.pem().replace("\r", "").replace("\n", "\\n"));
+        var secret = "{\"value\": \"%s\"}"
+                .formatted(certificate.pem().replace("\r", "").replace("\n", "\\n"));
         cluster.api().put("/moorage/v1/secrets/tls", secret);
     }
 
@@ -105,10 +106,9 @@ class GrpcTest {
     @Test
     void shouldWakeASleepingServiceWithACall() throws Exception {
         cluster.run(deployment("one", "scale: {min: 0, max: 1, idle: 5s}"));
-        cluster.await("the service sleeps", () -> cluster.api()
-                .require("/v2/apps/api")
-                .at("/app/tasks")
-                .isEmpty());
+        cluster.await(
+                "the service sleeps",
+                () -> cluster.api().require("/v2/apps/api").at("/app/tasks").isEmpty());
 
         assertThat(grpcurl(false, "Chat").send(message("awake")).finish()).contains("one awake", "exit 0");
     }

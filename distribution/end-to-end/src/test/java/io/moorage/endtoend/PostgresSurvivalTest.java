@@ -66,7 +66,8 @@ class PostgresSurvivalTest {
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         cluster = new MultiHostCluster(directory, 3);
         cluster.addPolicy("protect_services", "{}");
-        cluster.startWithOneMaster("--agent-ping-timeout 5 --max-agent-ping-timeouts 5 --archive " + directory.resolve("store"));
+        cluster.startWithOneMaster(
+                "--agent-ping-timeout 5 --max-agent-ping-timeouts 5 --archive " + directory.resolve("store"));
         cluster.addMasters();
         for (var spare : cluster.spareHosts()) {
             cluster.join(spare, AGENT);
@@ -89,15 +90,19 @@ class PostgresSurvivalTest {
     @Order(1)
     void shouldRotateThePasswordWithoutAFailedConnection() {
         var team = cluster.team();
-        var before = team.output("moor describe service:shop/writer -o json | grep -o 'shop_writer.instance[^\"]*' | head -n 1");
+        var before = team.output(
+                "moor describe service:shop/writer -o json | grep -o 'shop_writer.instance[^\"]*' | head -n 1");
 
         team.output("moor postgres rotate db");
         team.await("moor describe service:shop/writer -o json | grep -c '%s' || true".formatted(before.strip()), "0\n");
         team.output("moor postgres rotate db --finish");
         recorder.awaitCommit(Instant.now());
 
-        assertThat(team.output("moor logs shop/writer; moor logs " + before.strip())).doesNotContain("Error");
-        assertThat(team.output("moor postgres psql db -- -Atc \"select rolname from pg_roles where rolname ~ 'app_' and rolcanlogin\""))
+        assertThat(team.output("moor logs shop/writer; moor logs " + before.strip()))
+                .doesNotContain("Error");
+        assertThat(
+                        team.output(
+                                "moor postgres psql db -- -Atc \"select rolname from pg_roles where rolname ~ 'app_' and rolcanlogin\""))
                 .isEqualTo("app_0\n");
     }
 
@@ -109,7 +114,9 @@ class PostgresSurvivalTest {
         for (int round = 0; round < ROUNDS; round++) {
             var fault = faults[round % faults.length];
             // Each fault hits the primary first, and later any member.
-            var role = round < faults.length ? "primary" : List.of("primary", "primary", "sync", "replica").get(random.nextInt(4));
+            var role = round < faults.length
+                    ? "primary"
+                    : List.of("primary", "primary", "sync", "replica").get(random.nextInt(4));
             var host = hostOf(role);
             var began = Instant.now();
 
@@ -139,8 +146,11 @@ class PostgresSurvivalTest {
 
         cluster.signalAll(host, "KILL");
 
-        System.out.printf("Without masters, writes paused for %.1f s.%n", recorder.awaitCommit(began).toMillis() / 1000.0);
-        cluster.restart(Stream.concat(cluster.masters().stream(), Stream.of(host)).toArray(TestHost[]::new));
+        System.out.printf(
+                "Without masters, writes paused for %.1f s.%n",
+                recorder.awaitCommit(began).toMillis() / 1000.0);
+        cluster.restart(
+                Stream.concat(cluster.masters().stream(), Stream.of(host)).toArray(TestHost[]::new));
         awaitReady();
         assertThat(hostOf("primary")).isNotEqualTo(host);
         recorder.verify();
@@ -164,7 +174,8 @@ class PostgresSurvivalTest {
                 recorder.awaitCommit(began);
                 cluster.heal();
             }
-            case DRAINED -> cluster.operator().output("moor drain %1$s --timeout 200; moor reactivate %1$s".formatted(host.name()));
+            case DRAINED ->
+                cluster.operator().output("moor drain %1$s --timeout 200; moor reactivate %1$s".formatted(host.name()));
             case MASTER_KILLED -> {
                 // The new leader must finish a switchover, or leave it.
                 var leader = api.leader();
@@ -197,19 +208,28 @@ class PostgresSurvivalTest {
 
     private static boolean isReady(JsonNode report) {
         return report.path("state").asText().equals("READY")
-                && members(report).map(member -> member.path("role").asText()).sorted().toList().equals(List.of("primary", "replica", "sync"));
+                && members(report)
+                        .map(member -> member.path("role").asText())
+                        .sorted()
+                        .toList()
+                        .equals(List.of("primary", "replica", "sync"));
     }
 
     /** The report can lag behind a fault, so the primary itself must confirm it. */
     private static JsonNode awaitReady() {
-        cluster.team().await(
-                "moor postgres psql db -- -Atq -c 'set role none' -c \"select 'streaming ' || count(*) from pg_stat_replication where state = 'streaming' and reply_time > now() - interval '11s'\"",
-                "streaming 2");
-        return Outages.AWAIT_LONG.until("the database is ready", PostgresSurvivalTest::report, PostgresSurvivalTest::isReady);
+        cluster.team()
+                .await(
+                        "moor postgres psql db -- -Atq -c 'set role none' -c \"select 'streaming ' || count(*) from pg_stat_replication where state = 'streaming' and reply_time > now() - interval '11s'\"",
+                        "streaming 2");
+        return Outages.AWAIT_LONG.until(
+                "the database is ready", PostgresSurvivalTest::report, PostgresSurvivalTest::isReady);
     }
 
     private static TestHost hostOf(String role) {
-        var member = members(awaitReady()).filter(one -> one.path("role").asText().equals(role)).findFirst().orElseThrow();
+        var member = members(awaitReady())
+                .filter(one -> one.path("role").asText().equals(role))
+                .findFirst()
+                .orElseThrow();
         var hosts = new ArrayList<>(cluster.agents());
         hosts.addAll(cluster.spareHosts());
         return hosts.stream().filter(host -> isOn(member, host)).findFirst().orElseThrow();

@@ -130,7 +130,10 @@ class PushToTrafficTest {
 
     private void start() throws IOException {
         cluster.addPolicy("protect_services", "{\"ingress_addresses\": [\"%s\"]}".formatted(GATEWAY));
-        cluster.start("--public-url https://" + MultiHostCluster.endpoint(cluster.masters().getLast()), "");
+        cluster.start(
+                "--public-url https://"
+                        + MultiHostCluster.endpoint(cluster.masters().getLast()),
+                "");
         team = cluster.team();
         report = new RepositoryReport(team, "shop");
         var authority = cluster.operator().output("cat authority.pem");
@@ -220,7 +223,8 @@ class PushToTrafficTest {
         assertThat(barriers.count("test-untested")).isOne();
         assertThat(barriers.count("release-untested")).isZero();
 
-        clone.write("deploy/src/shop.py", CODE).write("deploy/bad.yaml", "{moorage: 1, kind: service, id: bad, colour: red}");
+        clone.write("deploy/src/shop.py", CODE)
+                .write("deploy/bad.yaml", "{moorage: 1, kind: service, id: bad, colour: red}");
         var invalid = push(clone, "main", "invalid");
 
         report.await("main", invalid, "FAILED");
@@ -246,7 +250,8 @@ class PushToTrafficTest {
     private MoorProcess startLoad() throws IOException {
         Files.writeString(
                 team.home().resolve("load.sh"),
-                "while :; do %s'[1-1000]' --rate 40/s -N -w ' %%{http_code}\\n'; done".formatted(page("staging.shop.test")));
+                "while :; do %s'[1-1000]' --rate 40/s -N -w ' %%{http_code}\\n'; done"
+                        .formatted(page("staging.shop.test")));
         return team.start("load", "sh load.sh");
     }
 
@@ -274,8 +279,8 @@ class PushToTrafficTest {
                         .toList(),
                 all -> all.stream().anyMatch(status -> !status.state().equals("pending")));
         assertThat(statuses).doesNotHaveDuplicates();
-        assertThat(statuses.subList(0, statuses.size() - 1)).allMatch(status -> status.state()
-                .equals("pending"));
+        assertThat(statuses.subList(0, statuses.size() - 1))
+                .allMatch(status -> status.state().equals("pending"));
         assertThat(statuses.getLast().state()).as(statuses.toString()).isEqualTo(state);
         assertThat(statuses.getLast().url()).startsWith("http");
         return statuses.getLast();

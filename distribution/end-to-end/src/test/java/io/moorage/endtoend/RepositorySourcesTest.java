@@ -36,7 +36,8 @@ class RepositorySourcesTest {
         var owner = TestHost.clientOf(cluster, "team").with("MOOR_MASTER", cluster.url());
         team = owner.with(
                 "MOOR_TOKEN",
-                owner.output("moor token create developer --role shop 2>/dev/null").strip());
+                owner.output("moor token create developer --role shop 2>/dev/null")
+                        .strip());
         gitea = new Gitea(TestHost.clientOf(cluster, "gitea"), Ports.free(), Ports.free(), "loopback", "");
         team.output("echo %s | moor secret set git-token; moor secret set git-ca <%s"
                 .formatted(gitea.token(Gitea.OWNER), gitea.certificate()));
@@ -93,7 +94,12 @@ class RepositorySourcesTest {
         report.await("main", first, "SUCCEEDED");
         var skipped = clone.write("deploy/version", "skipped").commitAndPush("main", "Without a webhook");
         var hook = Map.of(
-                "url", cluster.url() + "/moorage/v1/hooks/repository/form", "content_type", "form", "secret", "by-hand");
+                "url",
+                cluster.url() + "/moorage/v1/hooks/repository/form",
+                "content_type",
+                "form",
+                "secret",
+                "by-hand");
         gitea.call(
                 Gitea.OWNER,
                 "POST",
@@ -121,7 +127,8 @@ class RepositorySourcesTest {
         report.await("main", first, "SUCCEEDED");
 
         var commit = clone.commitAndPush(branch, message);
-        int number = gitea.openPull(Gitea.OWNER, "text", branch, message.lines().findFirst().orElseThrow());
+        int number = gitea.openPull(
+                Gitea.OWNER, "text", branch, message.lines().findFirst().orElseThrow());
         team.output("moor repository sync text");
 
         report.await("#" + number, commit, "SUCCEEDED");
@@ -139,7 +146,8 @@ class RepositorySourcesTest {
         var first = clone.commitAndPush("main", "Start");
         var report = run("own", https("own") + "previews: {routes: '*.own.test'}\n");
         report.await("main", first, "SUCCEEDED");
-        var withToken = clone.write("deploy/web.yaml", SERVICE.formatted("own", "token: write, role: shop/env.own.staging"))
+        var withToken = clone.write(
+                        "deploy/web.yaml", SERVICE.formatted("own", "token: write, role: shop/env.own.staging"))
                 .commitAndPush("change", "Take a token and the role of staging");
         int number = gitea.openPull(Gitea.OWNER, "own", "change", "Change");
         var preview = "own-pr-" + number;
@@ -156,10 +164,13 @@ class RepositorySourcesTest {
         clone.write("deploy/web.yaml", SERVICE.formatted("own", "role: shop/billing"));
         var otherRole = clone.commitAndPush("change", "Take another role of the team");
         team.output("moor repository sync own");
-        assertThat(report.await("#" + number, otherRole, "FAILED").path("message").asText())
+        assertThat(report.await("#" + number, otherRole, "FAILED")
+                        .path("message")
+                        .asText())
                 .contains("shop/billing");
 
-        clone.write("deploy/web.yaml", SERVICE.formatted("own", "env: {A: {secret: password}, B: {secret: git-token}}"));
+        clone.write(
+                "deploy/web.yaml", SERVICE.formatted("own", "env: {A: {secret: password}, B: {secret: git-token}}"));
         clone.commitAndPush("change", "Take the secrets of production");
         team.output("moor repository sync own");
         Outages.AWAIT.until(

@@ -68,8 +68,7 @@ class RoutesOfAllKindsEndToEndTest {
         get("own.localhost");
         cluster.await(
                 "top shows both",
-                () -> moor("top")
-                        .matches("(?s)(?=.*REQ/S.*/web +service )(?=.*REQ/S.*notebook +batch ).*"));
+                () -> moor("top").matches("(?s)(?=.*REQ/S.*/web +service )(?=.*REQ/S.*notebook +batch ).*"));
         assertThat(moor("top", "workloads")).containsPattern("ALLOCATED +REQ/S +ERROR % +P95 MS");
 
         remove("service/web");

@@ -130,15 +130,18 @@ class WildcardHttpsTest {
                     .contains("may not read the key of '%s'".formatted(WILDCARD))
                     .endsWith("status 403");
         }
-        assertThat(withToken("proxy --role red").output(key.formatted(WILDCARD))).endsWith("status 404");
+        assertThat(withToken("proxy --role red").output(key.formatted(WILDCARD)))
+                .endsWith("status 404");
     }
 
     private void renewByUpdates() throws Exception {
         Files.writeString(home.resolve("right.key"), KnotServer.KEY);
-        var change = "{\"unset\": [\"acme-dns-command\"], \"set\": {\"acme-dns-server\": \"%s\", \"acme-dns-key\": \"%s\"}}";
+        var change =
+                "{\"unset\": [\"acme-dns-command\"], \"set\": {\"acme-dns-server\": \"%s\", \"acme-dns-key\": \"%s\"}}";
         operator.output("%s -f -d '%s'"
                 .formatted(api("settings"), change.formatted(knot.address(), "hmac-sha256:acme:d3Jvbmc=")));
-        var problems = operator.await(api("lists/problems"), "'%s' needs a new certificate".formatted(WILDCARD), "BADSIG");
+        var problems =
+                operator.await(api("lists/problems"), "'%s' needs a new certificate".formatted(WILDCARD), "BADSIG");
         assertThat(problems).containsOnlyOnce("needs a new certificate");
         assertThat(team.output(api("lists/problems"))).contains(WILDCARD).doesNotContain("BADSIG");
 

@@ -215,7 +215,8 @@ class ReleaseTest {
         var policy = new LaunchPolicy(Map.of(new Role("red"), rules), Optional.empty(), false);
         cluster.actAs(Requester.of(List.of(new Role("red/env.shop.pr-7")), policy));
         var services = SimulatedApplications.WORKLOADS + "service";
-        var web = service("web-pr-7", "web", "'port': 80, 'routes': ['%s.example.org']").replace('\'', '"');
+        var web = service("web-pr-7", "web", "'port': 80, 'routes': ['%s.example.org']")
+                .replace('\'', '"');
 
         assertThat(cluster.put(services, web.formatted("shop-pr-70")).body()).contains("Use one with 'pr-7' in it");
         assertThat(cluster.put(services, web.formatted("shop-pr-7")).status()).isEqualTo(201);
@@ -466,8 +467,9 @@ class ReleaseTest {
         cluster.settle();
 
         assertThat(phase(shop.await("shop", second)))
-                .matches("ROLLED_BACK: 'service:/?web' failed: The new version of '/web' failed \\d+ of \\d+ requests .*"
-                        + "the previous version failed 0 of .* All parts are back at release 1\\.");
+                .matches(
+                        "ROLLED_BACK: 'service:/?web' failed: The new version of '/web' failed \\d+ of \\d+ requests .*"
+                                + "the previous version failed 0 of .* All parts are back at release 1\\.");
         shop.pass(Duration.ofMinutes(2));
         assertThat(shop.running()).containsExactly("web1", "worker1");
         assertThat(shop.taskIds()).contains(old.getFirst().id());

@@ -80,7 +80,9 @@ class RepositoryTest {
     }
 
     private JsonNode target(String name) {
-        return shop.committed("shop").path("targets").valueStream()
+        return shop.committed("shop")
+                .path("targets")
+                .valueStream()
                 .filter(target -> target.path("name").asText().equals(name))
                 .findFirst()
                 .orElseGet(JsonText::object);
@@ -101,7 +103,10 @@ class RepositoryTest {
     }
 
     private List<String> children() {
-        return report().path("children").valueStream().map(child -> child.path("id").asText()).toList();
+        return report().path("children")
+                .valueStream()
+                .map(child -> child.path("id").asText())
+                .toList();
     }
 
     private void preview(int number, String version) {
@@ -126,7 +131,8 @@ class RepositoryTest {
         var first = push(commit("v1"));
         await("main", first, "SUCCEEDED");
         preview(7, "v2");
-        assertThat(git.secretCalls).contains("POST secret-copies/key red/env.shop.pr-7", "POST secret-copies/key red/env.shop.pr-7-test");
+        assertThat(git.secretCalls)
+                .contains("POST secret-copies/key red/env.shop.pr-7", "POST secret-copies/key red/env.shop.pr-7-test");
 
         git.pull(7, target("#7").path("commit").asText(), false, "closed");
         cluster.settle();
@@ -141,7 +147,9 @@ class RepositoryTest {
         assertThat(git.statusesOf(first))
                 .containsExactly("pending Releasing to shop/staging.", "success Release 1 of shop/staging runs.");
         assertThat(children()).containsExactly("/shop-git", "shop/staging");
-        assertThat(git.secretCalls).contains("DELETE secrets/key red/env.shop.pr-7").noneMatch(call -> call.matches("DELETE.*[.]staging"));
+        assertThat(git.secretCalls)
+                .contains("DELETE secrets/key red/env.shop.pr-7")
+                .noneMatch(call -> call.matches("DELETE.*[.]staging"));
     }
 
     @Test
@@ -158,7 +166,8 @@ class RepositoryTest {
         shop.pass(Duration.ofMinutes(2));
         await("main", push(first), "SUCCEEDED");
 
-        assertThat(shop.started.stream().filter(command -> command.startsWith("v"))).containsExactly("v1", "v3", "v1");
+        assertThat(shop.started.stream().filter(command -> command.startsWith("v")))
+                .containsExactly("v1", "v3", "v1");
         assertThat(shop.running()).containsExactlyInAnyOrder("sleep", "v1");
         assertThat(git.statusesOf(slow).getLast()).startsWith("error Replaced by the commit");
         assertThat(git.hooksAdded).isOne();
@@ -228,12 +237,14 @@ class RepositoryTest {
 
     @Test
     void shouldGiveABranchNoRightsOutsideItsEnvironmentEvenFromAnAdministrator() {
-        cluster.actAs(new Requester(Optional.of("admin"), List.of(), LaunchPolicy.NONE, UserAcl.ANY.confiningDefaultRole(true)));
+        cluster.actAs(new Requester(
+                Optional.of("admin"), List.of(), LaunchPolicy.NONE, UserAcl.ANY.confiningDefaultRole(true)));
         define(STAGING + ", 'role': 'red'");
         var causes = Map.of(
                 service("web", "v1", "'role': 'blue'"), "cannot use role",
                 service("web", "v1", "'user': 'root'"), "Launch policy",
-                "{'moorage': 1, 'kind': 'application', 'id': 'x', 'parts': [%s]}".formatted(service("web", "v1", "'role': 'red'")),
+                "{'moorage': 1, 'kind': 'application', 'id': 'x', 'parts': [%s]}"
+                                .formatted(service("web", "v1", "'role': 'red'")),
                         "cannot use role");
 
         causes.forEach((part, cause) -> {
@@ -262,7 +273,10 @@ class RepositoryTest {
         await("main", git.branches.get("main"), "SUCCEEDED");
 
         assertThat(shop.running()).contains("v1", "v2");
-        assertThat(git.statusesOf(git.branches.get("main"))).singleElement().asString().startsWith("success");
+        assertThat(git.statusesOf(git.branches.get("main")))
+                .singleElement()
+                .asString()
+                .startsWith("success");
     }
 
     @Test
@@ -330,12 +344,18 @@ class RepositoryTest {
     @Test
     void shouldRejectADefinitionThatCannotWork() {
         Map.of(
-                        "'poll': '1m'", "needs 'branches' or 'previews'",
-                        "'branches': {'a': {}, 'b': {}}", "same 'env'",
-                        "'branches': {'release/*': {}}", "Patterns are not supported",
-                        "'branches': {'main': {'env': 'pr-1'}}", "cannot be an 'env'",
-                        "'previews': {'routes': 'preview.example.org'}", "wildcard",
-                        STAGING + ", 'include': ['../x']", "inside the repository")
+                        "'poll': '1m'",
+                        "needs 'branches' or 'previews'",
+                        "'branches': {'a': {}, 'b': {}}",
+                        "same 'env'",
+                        "'branches': {'release/*': {}}",
+                        "Patterns are not supported",
+                        "'branches': {'main': {'env': 'pr-1'}}",
+                        "cannot be an 'env'",
+                        "'previews': {'routes': 'preview.example.org'}",
+                        "wildcard",
+                        STAGING + ", 'include': ['../x']",
+                        "inside the repository")
                 .forEach((fields, cause) -> assertThat(submit(fields).body()).contains(cause));
     }
 }

@@ -72,7 +72,11 @@ final class SimulatedGitServer {
                 .put("number", number)
                 .put("state", state)
                 .put("updated_at", cluster.now().toString());
-        pull.putObject("head").put("sha", commit).put("ref", "topic").putObject("repo").put("id", fork ? 2 : 1);
+        pull.putObject("head")
+                .put("sha", commit)
+                .put("ref", "topic")
+                .putObject("repo")
+                .put("id", fork ? 2 : 1);
         pull.putObject("base").putObject("repo").put("id", 1);
         pulls.put(number, pull);
     }
@@ -165,9 +169,11 @@ final class SimulatedGitServer {
             return Optional.of(new Response(
                     200,
                     Map.of(),
-                    Blob.utf8(read(path.split("/", -1)[2], request.query().get("path").getFirst()))));
+                    Blob.utf8(read(
+                            path.split("/", -1)[2], request.query().get("path").getFirst()))));
         } else if (path.equals("bundles/from-task")) {
-            var task = new SimulatedResponse(200, request.body().toUtf8()).json().path("taskId");
+            var task =
+                    new SimulatedResponse(200, request.body().toUtf8()).json().path("taskId");
             json.put("id", "sha256:" + digest(commitOf(task.asText()).orElseThrow()));
         } else if (path.equals("secrets")) {
             json.putArray("secrets").addObject().put("name", "key");
@@ -177,14 +183,16 @@ final class SimulatedGitServer {
         } else if (!request.method().equals("GET")) {
             secretCalls.add(request.method() + " " + path + " " + role);
         }
-        return Optional.of(Answer.json(200, json.put("url", "https://moor.example.org").put("version", 1)));
+        return Optional.of(
+                Answer.json(200, json.put("url", "https://moor.example.org").put("version", 1)));
     }
 
     private String read(String task, String file) {
         if (!file.equals("request.json")) {
             return file.equals("stdout") ? "A change\nAda\n" : "fatal: no such commit\n";
         }
-        var parts = files.get(commitOf(task).orElseThrow()).get(arguments.get(task).contains("ci.yaml") ? "ci.yaml" : "deploy");
+        var parts = files.get(commitOf(task).orElseThrow())
+                .get(arguments.get(task).contains("ci.yaml") ? "ci.yaml" : "deploy");
         return "{\"parts\": " + parts.toString().replace('\'', '"') + "}\n";
     }
 

@@ -28,7 +28,8 @@ final class SimulatedProxy {
         due = cluster.now().plusSeconds(1);
         cluster.put(ROUTES + "/discovery/proxies/p", "{\"httpPort\": 80}");
         var catalog = cluster.get(ROUTES + "/discovery?proxy=p&busy=").json();
-        cluster.get(ROUTES + "/discovery?proxy=p&busy=&cursor=" + catalog.path("cursor").asText());
+        cluster.get(ROUTES + "/discovery?proxy=p&busy=&cursor="
+                + catalog.path("cursor").asText());
         var samples = new ArrayList<String>();
         for (var backend : cluster.get(ROUTES + "/discovery/apps/web").json().at("/ports/0/backends")) {
             var release = backend.path("release").asText();

@@ -41,7 +41,8 @@ public record Application(
         @FieldInfo("The application or environment from whose snapshots this environment's new volumes start.")
         Optional<String> volumesFrom,
 
-        @FieldInfo("The host name for an environment's shortest one. Each other gets its first label and a hyphen before it.")
+        @FieldInfo(
+                "The host name for an environment's shortest one. Each other gets its first label and a hyphen before it.")
         Optional<String> host,
 
         @FieldInfo("Any text. An archive's request that has one starts no release if it is repeated.")

@@ -50,7 +50,8 @@ final class ApplicationHooks implements OperatorHooks {
             if (Environment.ofId(workload.id()).isEmpty()) {
                 throw new RejectedException(
                         422,
-                        "Cannot expire application '%s': only an environment can. Use 'moor rm'.".formatted(workload.id()));
+                        "Cannot expire application '%s': only an environment can. Use 'moor rm'."
+                                .formatted(workload.id()));
             }
             return Optional.empty();
         }

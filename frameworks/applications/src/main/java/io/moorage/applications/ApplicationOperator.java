@@ -82,7 +82,8 @@ public final class ApplicationOperator extends Operator<Application, Status> {
                 && (request.expire().isPresent()
                         || request.volumesFrom().isPresent()
                         || request.host().isPresent())) {
-            throw new InvalidReleaseException("Only an environment can expire, copy volumes or set 'host'. Pass --env.");
+            throw new InvalidReleaseException(
+                    "Only an environment can expire, copy volumes or set 'host'. Pass --env.");
         }
         if (environment && !request.adopt().isEmpty()) {
             throw new InvalidReleaseException("An environment cannot adopt workloads. Remove 'adopt'.");

@@ -99,7 +99,9 @@ final class ApplicationPages {
                 .map(release -> Content.of("Release " + ApplicationSummary.title(release) + " ·")
                         .time(release.at()))
                 .orElseGet(() -> Content.of("No release runs"));
-        var page = new Page(summary).status(application.state()).placing("rollback", "promote", ApplicationOperator.EXPIRE);
+        var page = new Page(summary)
+                .status(application.state())
+                .placing("rollback", "promote", ApplicationOperator.EXPIRE);
         if (workload.state() != Workload.State.STOPPING) {
             var buttons = new Content();
             rollback(application).ifPresent(buttons::button);

@@ -1,10 +1,10 @@
 package io.moorage.applications;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Environment;
 import io.moorage.workload.route.PublicAddresses;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +55,10 @@ final class EnvironmentCopy {
                 return main;
             }
             var label = host.split("\\.", 2)[0];
-            boolean unique = all.stream().filter(other -> (other + ".").startsWith(label + ".")).count() == 1;
+            boolean unique = all.stream()
+                            .filter(other -> (other + ".").startsWith(label + "."))
+                            .count()
+                    == 1;
             return (unique ? label : host.replace('.', '-')) + "-" + main;
         };
     }
@@ -66,8 +69,7 @@ final class EnvironmentCopy {
 
     /** What the files have word for word is production's, even if it has the environment's name in it. */
     private static boolean isOwn(String text, String written, Environment environment) {
-        return !written.contains(text.toLowerCase(Locale.ROOT))
-                && environment.isNamedIn(text);
+        return !written.contains(text.toLowerCase(Locale.ROOT)) && environment.isNamedIn(text);
     }
 
     /** A directory of the agents is outside every role, so both copies would write to the same one. */

@@ -27,11 +27,19 @@ final class EnvironmentWorkloads {
                     JsonText.object(),
                     Duration.ofSeconds(1));
             done &= list.isPresent();
-            for (var item : list.filter(Outcome::succeeded).map(Api::json).orElseGet(JsonText::object).path("items")) {
-                var name = item.path("kind").asText() + "/" + ChildMessage.relative(item.path("id").asText());
+            for (var item : list.filter(Outcome::succeeded)
+                    .map(Api::json)
+                    .orElseGet(JsonText::object)
+                    .path("items")) {
+                var name = item.path("kind").asText() + "/"
+                        + ChildMessage.relative(item.path("id").asText());
                 if (!name.equals(ApplicationOperator.KIND + "/" + context.id())
                         && Environment.of(new Role(item.path("role").asText())).equals(environment)) {
-                    done &= context.call("DELETE", "/moorage/v1/workloads/" + name, Map.of("force", "true"), JsonText.object())
+                    done &= context.call(
+                                    "DELETE",
+                                    "/moorage/v1/workloads/" + name,
+                                    Map.of("force", "true"),
+                                    JsonText.object())
                             .isPresent();
                 }
             }

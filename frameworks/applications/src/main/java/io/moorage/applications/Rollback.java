@@ -27,7 +27,9 @@ record Rollback(Application request, Status status, Release release, Context con
         }
         records.removeBefore();
         var consequence = status.current() == release.number()
-                ? (context.children().size() > 1 ? " The other parts have the new release, and nothing was pruned." : "")
+                ? (context.children().size() > 1
+                        ? " The other parts have the new release, and nothing was pruned."
+                        : "")
                 : before.isPresent()
                         ? " There is no earlier release, so the parts stay for inspection."
                         : " No workload was changed.";

@@ -18,8 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Updates under traffic, whose responses the test reports as a proxy would. */
 @Tag("slow")
 class TrafficRollbackTest extends RequestScenario {
-    private static final String FIGURES = "The new version of '/web' failed \\d+ of \\d+ requests \\([0-9.]+%\\) with a 5xx status\\. "
-            + "In the same \\d+ s, the previous version failed 0 of \\d+ \\(0\\.0%\\)\\.";
+    private static final String FIGURES =
+            "The new version of '/web' failed \\d+ of \\d+ requests \\([0-9.]+%\\) with a 5xx status\\. "
+                    + "In the same \\d+ s, the previous version failed 0 of \\d+ \\(0\\.0%\\)\\.";
 
     private final Random random = new Random(1);
     private final Map<String, Double> errorRates = new HashMap<>();
@@ -51,9 +52,11 @@ class TrafficRollbackTest extends RequestScenario {
             var samples = new ArrayList<String>();
             for (double left = perSecond; !releases.isEmpty() && random.nextDouble() < left; left--) {
                 var release = releases.get(random.nextInt(releases.size()));
-                var image = images.computeIfAbsent(release, key -> host.get("/v2/apps/web/versions/" + key)
-                        .at("/container/docker/image")
-                        .asText());
+                var image = images.computeIfAbsent(
+                        release,
+                        key -> host.get("/v2/apps/web/versions/" + key)
+                                .at("/container/docker/image")
+                                .asText());
                 int failed = random.nextDouble() < errorRates.getOrDefault(image, 0.0) ? 1 : 0;
                 errors += failed;
                 samples.add("{'id':'/web','release':'%s','requests':1,'errors':%d}".formatted(release, failed));
@@ -76,7 +79,9 @@ class TrafficRollbackTest extends RequestScenario {
     }
 
     private String failure() {
-        return host.get(KIND + "/web?include=rollout").at("/rollout/failure/message").asText();
+        return host.get(KIND + "/web?include=rollout")
+                .at("/rollout/failure/message")
+                .asText();
     }
 
     private void assertRolledBackTo(List<TaskId> old) {
@@ -149,7 +154,10 @@ class TrafficRollbackTest extends RequestScenario {
         update(1, "", 0);
         pass(20);
         assertThat(explained()).contains("The old instances stay until");
-        assertThat(host.get(KIND + "/web?include=rollout").at("/rollout/watching").asText()).startsWith("Comparing");
+        assertThat(host.get(KIND + "/web?include=rollout")
+                        .at("/rollout/watching")
+                        .asText())
+                .startsWith("Comparing");
 
         perSecond = 0;
 

@@ -24,7 +24,9 @@ record Applications(Repository repository, Context context) {
     private static final String TEST_KEPT = "1d";
 
     Role role(String application) {
-        return Environment.ofId(application).map(own -> own.role(context.role())).orElse(context.role());
+        return Environment.ofId(application)
+                .map(own -> own.role(context.role()))
+                .orElse(context.role());
     }
 
     Optional<Child> find(String application) {
@@ -33,14 +35,16 @@ record Applications(Repository repository, Context context) {
 
     /** Returns the preview's host name, if the definition has a wildcard. */
     Optional<String> host(Target target) {
-        return repository.previews()
+        return repository
+                .previews()
                 .filter(any -> target.isPreview())
                 .flatMap(Repository.Previews::routes)
                 .map(hosts -> target.application().replace('/', '-') + hosts.substring(1));
     }
 
     Child test(Target target) {
-        var request = request(target, target.testApplication(), repository.test().orElseThrow());
+        var request =
+                request(target, target.testApplication(), repository.test().orElseThrow());
         return apply(target, target.testApplication(), request.put("expire", TEST_KEPT), false);
     }
 
@@ -58,7 +62,12 @@ record Applications(Repository repository, Context context) {
         }
         // The stored definition stays, even if the repository's has changed since.
         var stored = find(id).filter(child -> child.token().equals(target.run().token()));
-        return context.apply(KIND, id, stored.map(Child::definition).orElse(request), target.run().token(), parameters);
+        return context.apply(
+                KIND,
+                id,
+                stored.map(Child::definition).orElse(request),
+                target.run().token(),
+                parameters);
     }
 
     private ObjectNode request(Target target, String id, String path) {
@@ -82,7 +91,8 @@ record Applications(Repository repository, Context context) {
 
     /** Returns the number of an application's newest release, or 0. */
     static int newestRelease(Optional<Child> application) {
-        return application.filter(Child::exists)
+        return application
+                .filter(Child::exists)
                 .flatMap(Child::status)
                 .map(status -> status.at("/releases/0/number").asInt())
                 .orElse(0);

@@ -31,8 +31,16 @@ record ClusterApi(Context context) {
 
     /** Returns the name of a secret that does not exist, and that a task of the role waits for. */
     Optional<String> missingSecret(Role role) {
-        return context.call("GET", IoCall.CallApi.PATH + "secrets", Map.of("role", role.value()), JsonText.object(), WAITS_EVERY).stream()
-                .flatMap(outcome -> GitClient.json(outcome.output()).path("waiting").valueStream())
+        return context
+                .call(
+                        "GET",
+                        IoCall.CallApi.PATH + "secrets",
+                        Map.of("role", role.value()),
+                        JsonText.object(),
+                        WAITS_EVERY)
+                .stream()
+                .flatMap(outcome ->
+                        GitClient.json(outcome.output()).path("waiting").valueStream())
                 .filter(wait -> wait.path("message").asText().contains("does not exist"))
                 .map(wait -> wait.path("name").asText())
                 .min(Comparator.naturalOrder());
@@ -40,8 +48,13 @@ record ClusterApi(Context context) {
 
     /** Returns the start of a file of a task that a report lists, or empty text if it cannot be read. */
     Optional<String> read(JsonNode task, String file) {
-        var path = "tasks/%s/%s/file".formatted(task.path("frameworkId").asText(), task.path("id").asText());
-        return call("GET", path, Map.of("path", file, "agent", task.path("agentId").asText()), JsonText.object())
+        var path = "tasks/%s/%s/file"
+                .formatted(task.path("frameworkId").asText(), task.path("id").asText());
+        return call(
+                        "GET",
+                        path,
+                        Map.of("path", file, "agent", task.path("agentId").asText()),
+                        JsonText.object())
                 .map(outcome -> outcome.succeeded() ? outcome.output() : "");
     }
 
@@ -58,7 +71,9 @@ record ClusterApi(Context context) {
 
     /** Returns where the proxies serve the services among an application's children. */
     Optional<List<String>> urls(JsonNode application) {
-        var reports = application.path("children").valueStream()
+        var reports = application
+                .path("children")
+                .valueStream()
                 .filter(child -> child.path("kind").asText().equals("service"))
                 .limit(SERVICES_MAX)
                 .map(child -> call(
@@ -67,11 +82,13 @@ record ClusterApi(Context context) {
                         Map.of("include", "details"),
                         JsonText.object()))
                 .toList();
-        return all(reports).map(outcomes -> outcomes.stream()
-                .flatMap(outcome -> GitClient.json(outcome.output()).path("details").valueStream())
-                .filter(detail -> detail.path("label").asText().equals("URL"))
-                .map(detail -> detail.path("text").asText())
-                .toList());
+        return all(reports)
+                .map(outcomes -> outcomes.stream()
+                        .flatMap(outcome ->
+                                GitClient.json(outcome.output()).path("details").valueStream())
+                        .filter(detail -> detail.path("label").asText().equals("URL"))
+                        .map(detail -> detail.path("text").asText())
+                        .toList());
     }
 
     /** Copies the secrets of one environment to another, and returns the cause of a failure or else empty text. */
@@ -84,15 +101,23 @@ record ClusterApi(Context context) {
     boolean removeSecrets(String application, Role role) {
         return call("GET", "workloads/application/" + application, Map.of(), JsonText.object())
                 .filter(found -> found.exitCode() != 404
-                        || forEachSecret(role, "DELETE", "secrets/", role, JsonText.object()).isPresent())
+                        || forEachSecret(role, "DELETE", "secrets/", role, JsonText.object())
+                                .isPresent())
                 .isPresent();
     }
 
     private Optional<String> forEachSecret(Role listed, String method, String path, Role role, JsonNode body) {
         // The body is not sent. It keeps the requests for different environments apart, so that each gets a new list.
-        return call("GET", "secrets", Map.of("role", listed.value()), JsonText.object().put("for", role.value()))
-                .flatMap(list -> all(GitClient.json(list.output()).path("secrets").valueStream()
-                        .map(secret -> call(method, path + secret.path("name").asText(), Map.of("role", role.value()), body))
+        return call(
+                        "GET",
+                        "secrets",
+                        Map.of("role", listed.value()),
+                        JsonText.object().put("for", role.value()))
+                .flatMap(list -> all(GitClient.json(list.output())
+                        .path("secrets")
+                        .valueStream()
+                        .map(secret ->
+                                call(method, path + secret.path("name").asText(), Map.of("role", role.value()), body))
                         .toList()))
                 .map(outcomes -> outcomes.stream()
                         .filter(outcome -> !outcome.succeeded() && outcome.exitCode() != 404)

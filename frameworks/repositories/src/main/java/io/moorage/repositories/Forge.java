@@ -127,11 +127,18 @@ public record Forge(Product product, String url) {
         var secret = "<secret>";
         var body = JsonText.object();
         if (product == Product.GITLAB) {
-            body.put("url", address).put("token", secret).put("push_events", true).put("merge_requests_events", true);
+            body.put("url", address)
+                    .put("token", secret)
+                    .put("push_events", true)
+                    .put("merge_requests_events", true);
         } else {
-            body.put("active", true).put(product == Product.GITEA ? "type" : "name", product == Product.GITEA ? "gitea" : "web");
+            body.put("active", true)
+                    .put(product == Product.GITEA ? "type" : "name", product == Product.GITEA ? "gitea" : "web");
             body.putArray("events").add("push").add("pull_request");
-            body.putObject("config").put("url", address).put("content_type", "json").put("secret", secret);
+            body.putObject("config")
+                    .put("url", address)
+                    .put("content_type", "json")
+                    .put("secret", secret);
         }
         return List.of(JsonText.print(body).split(secret, 2));
     }

@@ -38,7 +38,8 @@ record GitClient(Repository repository, Context context, ChildInstance task) {
     /** The output has a commit and a reference on each line. */
     Optional<Outcome> listBranches(long round) {
         // Without a pattern, git would list all branches.
-        var names = Stream.concat(Stream.of("HEAD"), repository.branches().keySet().stream().sorted());
+        var names = Stream.concat(
+                Stream.of("HEAD"), repository.branches().keySet().stream().sorted());
         return run(
                 "branches",
                 Stream.concat(Stream.of(Long.toString(round), repository.url()), names.map("refs/heads/"::concat))
@@ -73,7 +74,8 @@ record GitClient(Repository repository, Context context, ChildInstance task) {
                 return new Response(0, JsonText.object(), cause(outcome));
             }
             var body = json(parts[1]);
-            var message = body.path("message").isTextual() ? body.path("message").asText() : "";
+            var message =
+                    body.path("message").isTextual() ? body.path("message").asText() : "";
             return new Response(
                     Integer.parseInt(parts[0]),
                     body,

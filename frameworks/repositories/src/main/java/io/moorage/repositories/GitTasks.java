@@ -134,7 +134,10 @@ final class GitTasks {
         repository.token().ifPresent(token -> files.putObject("token").put("secret", token.secret()));
         repository.sshKey().ifPresent(key -> files.putObject("ssh-key").put("secret", key.secret()));
         repository.ca().ifPresent(ca -> files.putObject("ca.pem").put("secret", ca.secret()));
-        repository.constraints().forEach(rule -> rule.forEach(task.withArrayProperty("constraints").addArray()::add));
+        repository
+                .constraints()
+                .forEach(rule ->
+                        rule.forEach(task.withArrayProperty("constraints").addArray()::add));
         return task;
     }
 

@@ -82,7 +82,8 @@ final class Pipeline {
         if (target.phase() == Phase.FAILED && target.run().bundle().isEmpty()) {
             context.find(checkoutName()).filter(Child::exists).ifPresent(context::keep);
         }
-        boolean failedTest = applications.find(target.testApplication())
+        boolean failedTest = applications
+                .find(target.testApplication())
                 .filter(child -> child.token().equals(target.run().token()) && child.state() == Workload.State.FAILED)
                 .isPresent();
         if (failedTest) {
@@ -96,13 +97,16 @@ final class Pipeline {
     private Target dequeue() {
         applications.destroy(target.testApplication());
         var application = applications.find(target.application());
-        if (application.filter(child -> child.state() == Workload.State.STOPPING).isPresent()) {
+        if (application
+                .filter(child -> child.state() == Workload.State.STOPPING)
+                .isPresent()) {
             return next(Phase.QUEUED, "Waiting until %s is removed.".formatted(target.application()));
         }
         int max = repository.previews().map(Repository.Previews::max).orElse(0);
         long running = targets.all().stream()
                 .filter(other -> other.isPreview()
-                        && (List.of(Phase.CHECKOUT, Phase.TESTING, Phase.RELEASING).contains(other.phase())
+                        && (List.of(Phase.CHECKOUT, Phase.TESTING, Phase.RELEASING)
+                                        .contains(other.phase())
                                 || applications.find(other.application()).isPresent()))
                 .count();
         return target.isPreview() && application.isEmpty() && running >= max
@@ -123,8 +127,10 @@ final class Pipeline {
     private Target checkOut() {
         // Each commit is tested in a new environment.
         boolean clean = applications.destroy(target.testApplication());
-        var secrets = clean && (repository.test().isEmpty()
-                        || api.removeSecrets(target.testApplication(), applications.role(target.testApplication())))
+        var secrets = clean
+                        && (repository.test().isEmpty()
+                                || api.removeSecrets(
+                                        target.testApplication(), applications.role(target.testApplication())))
                 ? copySecrets()
                 : Optional.<String>empty();
         var refusal = applications.refusal(checkoutName());
@@ -146,7 +152,9 @@ final class Pipeline {
     /** Returns the cause of a failure, or else empty text. */
     private Optional<String> copySecrets() {
         var none = Optional.of("");
-        var preview = target.isPreview() ? api.copySecrets(shared(Repository.PREVIEW), applications.role(target.application())) : none;
+        var preview = target.isPreview()
+                ? api.copySecrets(shared(Repository.PREVIEW), applications.role(target.application()))
+                : none;
         var test = repository.test().isPresent()
                 ? api.copySecrets(shared(Repository.TEST), applications.role(target.testApplication()))
                 : none;
@@ -158,7 +166,9 @@ final class Pipeline {
     }
 
     private Target fetch() {
-        var definition = context.find(checkoutName()).map(Child::definition).orElseGet(() -> GitTasks.checkout(repository, target));
+        var definition = context.find(checkoutName())
+                .map(Child::definition)
+                .orElseGet(() -> GitTasks.checkout(repository, target));
         var job = context.apply("batch", checkoutId(), definition, target.run().token(), Map.of());
         var left = Duration.between(context.now(), target.since().plus(CHECKOUT_TIME_MAX));
         context.askAgainAfter(left);
@@ -170,7 +180,9 @@ final class Pipeline {
         if (job.stage() != Child.Stage.SUBMITTED || !(succeeded || job.state() == Workload.State.FAILED)) {
             return next(Phase.CHECKOUT, job.state() == Workload.State.WAITING ? job.message() : "");
         }
-        var task = job.report().path("tasks").valueStream()
+        var task = job.report()
+                .path("tasks")
+                .valueStream()
                 .filter(one -> one.path("state").asText().equals(succeeded ? "TASK_FINISHED" : "TASK_FAILED"))
                 .reduce((first, last) -> last);
         if (task.isEmpty()) {
@@ -180,7 +192,8 @@ final class Pipeline {
                 ? store(task.get())
                 : api.read(task.get(), "stderr")
                         .map(errors -> errors.isBlank() ? job.message() : GitClient.cause(errors))
-                        .map(cause -> next(Phase.FAILED, "Cannot check out the commit. " + cause).withLogs(Links.task(task.get())))
+                        .map(cause -> next(Phase.FAILED, "Cannot check out the commit. " + cause)
+                                .withLogs(Links.task(task.get())))
                         .orElse(target);
     }
 
@@ -194,7 +207,8 @@ final class Pipeline {
             return next(Phase.FAILED, stored.get().error() + " 'include' selects directories.");
         }
         var lines = (printed.get() + "\n").split("\n", 3);
-        return target.withFiles(GitClient.json(stored.get().output()).path("id").asText(), Sentences.credit(lines[0], lines[1]));
+        return target.withFiles(
+                GitClient.json(stored.get().output()).path("id").asText(), Sentences.credit(lines[0], lines[1]));
     }
 
     private Target test() {
@@ -209,12 +223,17 @@ final class Pipeline {
             return outcome.get();
         }
         // A workflow with parameters, or a job with a schedule, is only stored.
-        boolean ran = application.report().path("children").valueStream()
+        boolean ran = application
+                .report()
+                .path("children")
+                .valueStream()
                 .anyMatch(child -> child.path("state").asText().equals(Workload.State.SUCCEEDED.name()));
         return ran
                 ? beginRelease()
-                : next(Phase.FAILED, "The test has run nothing. '%s' needs a job or workflow without 'parameters' or 'schedule'."
-                        .formatted(repository.test().get()));
+                : next(
+                        Phase.FAILED,
+                        "The test has run nothing. '%s' needs a job or workflow without 'parameters' or 'schedule'."
+                                .formatted(repository.test().get()));
     }
 
     /** The number of the last release must be final, or an earlier run of the same commit could be taken for this one. */
@@ -230,14 +249,16 @@ final class Pipeline {
         applications.destroy(target.testApplication());
         var application = applications.release(target);
         var release = Applications.releaseOf(application, target, target.run().releaseBefore());
-        return follow(application, release).orElseGet(() -> api.urls(application.report())
-                .map(urls -> succeed(application, release.orElseThrow(), urls))
-                .orElse(target));
+        return follow(application, release)
+                .orElseGet(() -> api.urls(application.report())
+                        .map(urls -> succeed(application, release.orElseThrow(), urls))
+                        .orElse(target));
     }
 
     private Target succeed(Child application, JsonNode release, List<String> urls) {
         var url = urls.stream()
-                .min(Comparator.comparing((String one) -> !one.startsWith("https:")).thenComparing(String::length))
+                .min(Comparator.comparing((String one) -> !one.startsWith("https:"))
+                        .thenComparing(String::length))
                 .orElse("");
         var message = "Release %d of %s %s"
                 .formatted(release.path("number").asInt(), application.id(), url.isEmpty() ? "runs." : "serves " + url);
@@ -253,7 +274,9 @@ final class Pipeline {
             var cause = refusal.orElse("It was removed.");
             return Optional.of(next(Phase.FAILED, "Cannot release %s. %s".formatted(application.id(), cause)));
         }
-        var failure = target.phase() == Phase.TESTING ? "The test has failed. " : phase.equals("ROLLED_BACK") ? "Rolled back. " : "";
+        var failure = target.phase() == Phase.TESTING
+                ? "The test has failed. "
+                : phase.equals("ROLLED_BACK") ? "Rolled back. " : "";
         return switch (phase) {
             case "SUCCEEDED" -> Optional.empty();
             case "FAILED", "ROLLED_BACK", "REPLACED" ->
@@ -262,7 +285,8 @@ final class Pipeline {
                                 .filter(JsonNode::isObject)
                                 .map(Links::task)
                                 .orElse(logs(application))));
-            default -> Optional.of(next(target.phase(), missingSecret(application.id()).orElse(message)));
+            default ->
+                Optional.of(next(target.phase(), missingSecret(application.id()).orElse(message)));
         };
     }
 

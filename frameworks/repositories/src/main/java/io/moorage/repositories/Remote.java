@@ -51,19 +51,20 @@ record Remote(String origin, String host, String user, String path) {
         if (path.isEmpty()) {
             return List.of();
         }
-        var bases = api.map(given -> List.of(given.replaceFirst("/+$", "")))
-                .orElseGet(() -> switch (host) {
-                    case "github.com", "ssh.github.com" -> List.of("https://api.github.com");
-                    case "gitlab.com" -> List.of("https://gitlab.com/api/v4");
-                    default -> List.of(origin + "/api/v1", origin + "/api/v4", origin + "/api/v3");
-                });
+        var bases = api.map(given -> List.of(given.replaceFirst("/+$", ""))).orElseGet(() -> switch (host) {
+            case "github.com", "ssh.github.com" -> List.of("https://api.github.com");
+            case "gitlab.com" -> List.of("https://gitlab.com/api/v4");
+            default -> List.of(origin + "/api/v1", origin + "/api/v4", origin + "/api/v3");
+        });
         return bases.stream().map(base -> Forge.at(base, pathBelow(base))).toList();
     }
 
     /** A server below {@code /git} has that prefix in its HTTPS addresses, but not in a repository's name. */
     private String pathBelow(String base) {
         var prefix = base.replaceFirst("^https?://[^/]+/?", "").replaceFirst("api/v\\d$", "");
-        return path.startsWith(prefix) && path.indexOf('/', prefix.length()) > 0 ? path.substring(prefix.length()) : path;
+        return path.startsWith(prefix) && path.indexOf('/', prefix.length()) > 0
+                ? path.substring(prefix.length())
+                : path;
     }
 
     private static String plain(String path) {

@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 
 /** The definition of a repository. */
 public record Repository(
-        @FieldInfo("The address to clone, with HTTPS or SSH.") String url,
+        @FieldInfo("The address to clone, with HTTPS or SSH.")
+        String url,
 
         @FieldInfo("The access token for git over HTTPS and for the API of GitHub, GitLab or Gitea.")
         Optional<Secret> token,
 
-        @FieldInfo("The private key for SSH, without a passphrase.") Optional<Secret> sshKey,
+        @FieldInfo("The private key for SSH, without a passphrase.")
+        Optional<Secret> sshKey,
 
         @FieldInfo("The server's keys, as 'ssh-keyscan' prints them. By default, those that the agents know.")
         Optional<String> knownHosts,
@@ -25,10 +27,12 @@ public record Repository(
         @FieldInfo("The certificates of the authorities to trust instead of the agents', as PEM.")
         Optional<Secret> ca,
 
-        @FieldInfo("The server's API, such as https://example.org/git/api/v1. By default, it is found at the host of 'url'.")
+        @FieldInfo(
+                "The server's API, such as https://example.org/git/api/v1. By default, it is found at the host of 'url'.")
         Optional<String> api,
 
-        @FieldInfo("The directory or file with the definitions.") String path,
+        @FieldInfo("The directory or file with the definitions.")
+        String path,
 
         @FieldInfo("Fetch only these directories, besides 'path' and 'test'. By default, all.")
         List<String> include,
@@ -38,7 +42,8 @@ public record Repository(
 
         @FieldInfo("The branches to release, by name.") Map<String, Branch> branches,
 
-        @FieldInfo("Gives each open pull request an environment.") Optional<Previews> previews,
+        @FieldInfo("Gives each open pull request an environment.")
+        Optional<Previews> previews,
 
         @FieldInfo(value = "How often to look for changes that no webhook has announced.", byDefault = "1m", min = 1)
         Duration poll,
@@ -64,16 +69,21 @@ public record Repository(
     private static final Pattern BRANCH = Pattern.compile("[^\\p{Cntrl} ~^:?*\\[\\\\]{1,200}");
 
     /** A reference to a secret. */
-    public record Secret(@FieldInfo("The name of a secret in the repository's role.") String secret) {}
+    public record Secret(
+            @FieldInfo("The name of a secret in the repository's role.")
+            String secret) {}
 
     /** Where a branch is released. */
     public record Branch(
-            @FieldInfo("The environment. By default, the application itself.") Optional<String> env,
+            @FieldInfo("The environment. By default, the application itself.")
+            Optional<String> env,
+
             @FieldInfo("The values of ${var.NAME}.") Map<String, String> variables) {}
 
     /** The environments of pull requests. */
     public record Previews(
-            @FieldInfo("The previews' host names, such as *.preview.example.org.") Optional<String> routes,
+            @FieldInfo("The previews' host names, such as *.preview.example.org.")
+            Optional<String> routes,
 
             @FieldInfo(value = "Remove a preview this long after its last commit.", byDefault = "7d", min = 1)
             Duration expire,
@@ -100,11 +110,13 @@ public record Repository(
                 api.stream().allMatch(Remote::isWebAddress),
                 "'api' must be an address such as https://git.example.org/api/v1.");
         require(
-                previews.isEmpty() || (token.isPresent() && !remote.candidates(api).isEmpty()),
+                previews.isEmpty()
+                        || (token.isPresent() && !remote.candidates(api).isEmpty()),
                 "previews need the API of GitHub, GitLab or Gitea. Set 'token', and an HTTPS or SSH 'url'.");
         require(
                 previews.flatMap(Previews::routes).stream()
-                        .allMatch(hosts -> hosts.startsWith("*.") && RoutedWorkload.Route.isValidHost(hosts.substring(2))),
+                        .allMatch(hosts ->
+                                hosts.startsWith("*.") && RoutedWorkload.Route.isValidHost(hosts.substring(2))),
                 "'previews.routes' must be a lower-case wildcard, such as \"*.preview.example.org\".");
     }
 
@@ -142,7 +154,8 @@ public record Repository(
     /** The release of a directory reads all its definitions, except hidden ones. */
     private static boolean isReadWith(String path, String file) {
         var prefix = path.equals(".") ? "" : path + "/";
-        return file.equals(path) || (file.startsWith(prefix) && !("/" + file.substring(prefix.length())).contains("/."));
+        return file.equals(path)
+                || (file.startsWith(prefix) && !("/" + file.substring(prefix.length())).contains("/."));
     }
 
     private static String relative(String path) {

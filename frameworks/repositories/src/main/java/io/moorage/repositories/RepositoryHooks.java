@@ -28,7 +28,8 @@ final class RepositoryHooks implements OperatorHooks {
         var problems = new ArrayList<String>();
         workload.definition().path("branches").forEachEntry((name, branch) -> {
             if (status.scan().readAt().isPresent()
-                    && status.targets().stream().noneMatch(target -> target.name().equals(name))) {
+                    && status.targets().stream()
+                            .noneMatch(target -> target.name().equals(name))) {
                 problems.add("The repository has no branch '%s'.".formatted(name));
             }
         });
@@ -36,7 +37,8 @@ final class RepositoryHooks implements OperatorHooks {
             problems.add("Cannot set a commit's status. " + status.outbox().problem());
         }
         if (!status.webhook().problem().isEmpty()) {
-            problems.add("Cannot add the webhook, so changes are found by polling. " + status.webhook().problem());
+            problems.add("Cannot add the webhook, so changes are found by polling. "
+                    + status.webhook().problem());
         }
         return problems;
     }
@@ -83,7 +85,8 @@ final class RepositoryHooks implements OperatorHooks {
                 .limit(RESULTS_MAX)
                 .map(run -> {
                     boolean failed = run.phase() == Target.Phase.FAILED;
-                    var event = "%s %s of %s".formatted(failed ? "did not release" : "released", run.shortCommit(), run.name());
+                    var event = "%s %s of %s"
+                            .formatted(failed ? "did not release" : "released", run.shortCommit(), run.name());
                     return new Result(
                             run.since(),
                             failed || run.url().isEmpty() ? event : event + " at " + run.url(),

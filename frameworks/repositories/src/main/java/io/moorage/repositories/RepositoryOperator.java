@@ -103,7 +103,8 @@ public final class RepositoryOperator extends Operator<Repository, Status> {
 
     private static Scan act(Scan scan, Targets targets, Context context) {
         context.requested(RepositoryActions.APPROVE)
-                .ifPresent(given -> context.report(RepositoryActions.APPROVE, RepositoryActions.approve(given, targets)));
+                .ifPresent(
+                        given -> context.report(RepositoryActions.APPROVE, RepositoryActions.approve(given, targets)));
         context.requested(RepositoryActions.RETRY)
                 .ifPresent(given -> context.report(RepositoryActions.RETRY, RepositoryActions.retry(given, targets)));
         if (context.requested(RepositoryActions.SYNC).isEmpty()) {

@@ -26,7 +26,11 @@ final class RepositoryPages {
                 .guide("workloads/repositories")
                 .list(new PageTable<>("Repositories", visible, StoredWorkload::id)
                         .search(StoredWorkload::id)
-                        .column("Name", row -> new Content().workload(row.id(), RepositoryOperator.KIND, row.id()).detail(url(row)))
+                        .column(
+                                "Name",
+                                row -> new Content()
+                                        .workload(row.id(), RepositoryOperator.KIND, row.id())
+                                        .detail(url(row)))
                         .column("State", row -> new Content().status(state(row)).detail(row.message()))
                         .column("Commits", RepositoryPages::commits)
                         .whenEmpty("None yet. Run a definition with “kind: repository”."));
@@ -36,33 +40,56 @@ final class RepositoryPages {
         var content = new Content();
         RepositoryHooks.status(workload).targets().stream()
                 .limit(TARGETS_LISTED_MAX)
-                .forEach(target -> content.text(target.name()).status(target.phase().word()).lineBreak());
+                .forEach(target -> content.text(target.name())
+                        .status(target.phase().word())
+                        .lineBreak());
         return content;
     }
 
     static Page of(StoredWorkload workload) {
         var status = RepositoryHooks.status(workload);
-        var page = new Page(Content.of(url(workload)).detail("Changes are found by " + RepositoryHooks.trigger(workload) + "."))
+        var page = new Page(Content.of(url(workload))
+                        .detail("Changes are found by " + RepositoryHooks.trigger(workload) + "."))
                 .status(state(workload))
                 .placing(RepositoryActions.APPROVE, RepositoryActions.RETRY)
-                .removal("Remove", "This also removes the applications of its branches and previews. Volumes and secrets are kept.");
+                .removal(
+                        "Remove",
+                        "This also removes the applications of its branches and previews. Volumes and secrets are kept.");
         if (!workload.message().isEmpty()) {
             page.reason(workload.message());
         }
         RepositoryHooks.problems(workload).forEach(page::notice);
         page.tab("targets", "Branches and previews")
                 .table(runs("Branches and previews", workload, status.targets())
-                        .column("Address", target -> target.url().isEmpty() ? new Content() : new Content().link(target.url(), target.url()))
+                        .column(
+                                "Address",
+                                target -> target.url().isEmpty()
+                                        ? new Content()
+                                        : new Content().link(target.url(), target.url()))
                         .column("Actions", RepositoryPages::buttons));
         page.tab("runs", "Results").table(runs("Results", workload, status.history()));
         return page;
     }
 
     private static PageTable<Target> runs(String title, StoredWorkload workload, List<Target> rows) {
-        return new PageTable<>(title, () -> rows, target -> Long.toString(target.run().number()))
-                .column("Source", target -> Content.of(target.name()).detail(target.source().fork() ? "fork" : target.isPreview() ? target.source().branch() : ""))
+        return new PageTable<>(
+                        title, () -> rows, target -> Long.toString(target.run().number()))
+                .column(
+                        "Source",
+                        target -> Content.of(target.name())
+                                .detail(
+                                        target.source().fork()
+                                                ? "fork"
+                                                : target.isPreview()
+                                                        ? target.source().branch()
+                                                        : ""))
                 .column("Commit", target -> Content.of(target.shortCommit()).detail(target.title()))
-                .column("State", target -> new Content().status(target.phase().word()).time(target.since()).detail(target.message()))
+                .column(
+                        "State",
+                        target -> new Content()
+                                .status(target.phase().word())
+                                .time(target.since())
+                                .detail(target.message()))
                 .column("Applications", target -> applications(workload, target));
     }
 
@@ -70,15 +97,18 @@ final class RepositoryPages {
         var content = new Content();
         workload.children().stream()
                 .filter(child -> child.exists() && child.kind().equals(Applications.KIND))
-                .filter(child -> List.of(target.application(), target.testApplication()).contains(child.id()))
-                .forEach(child -> content.workload(child.id(), child.kind(), child.id()).lineBreak());
+                .filter(child ->
+                        List.of(target.application(), target.testApplication()).contains(child.id()))
+                .forEach(child ->
+                        content.workload(child.id(), child.kind(), child.id()).lineBreak());
         return content;
     }
 
     private static Content buttons(Target target) {
         int pull = target.source().pull();
         boolean expired = target.phase() == Target.Phase.EXPIRED;
-        if (target.phase() == Target.Phase.APPROVAL || (expired && target.source().fork())) {
+        if (target.phase() == Target.Phase.APPROVAL
+                || (expired && target.source().fork())) {
             return new Content()
                     .button(new Button("Approve", RepositoryActions.APPROVE)
                             .argument("pull", pull)
@@ -91,7 +121,10 @@ final class RepositoryPages {
         var retry = new Button("Retry", RepositoryActions.RETRY);
         return target.phase() == Target.Phase.FAILED || expired
                 ? new Content()
-                        .button(target.isPreview() ? retry.argument("pull", pull) : retry.argument("branch", target.name()))
+                        .button(
+                                target.isPreview()
+                                        ? retry.argument("pull", pull)
+                                        : retry.argument("branch", target.name()))
                 : new Content();
     }
 

@@ -58,7 +58,8 @@ public record Scan(
 
     /** Returns a copy whose next scan begins at this time at the latest. */
     Scan dueBy(Instant at) {
-        return new Scan(round, step, position, pageSize, open, at.isBefore(dueAt) ? at : dueAt, readAt, failures, problem);
+        return new Scan(
+                round, step, position, pageSize, open, at.isBefore(dueAt) ? at : dueAt, readAt, failures, problem);
     }
 
     Scan succeeded(Instant now) {

@@ -54,7 +54,8 @@ final class Scanner {
             return fail("Cannot read the repository. " + GitClient.cause(outcome.get()));
         }
         targets.branchesAre(outcome.get().output());
-        boolean needsApi = repository.token().isPresent() && (repository.previews().isPresent() || targets.hasStatuses());
+        boolean needsApi =
+                repository.token().isPresent() && (repository.previews().isPresent() || targets.hasStatuses());
         return forge.isEmpty() && needsApi ? scan.at(Scan.Step.FIND_API, 0) : afterApi();
     }
 
@@ -65,7 +66,8 @@ final class Scanner {
     private Scan findApi() {
         var candidates = repository.remote().candidates(repository.api());
         if (scan.position() >= candidates.size()) {
-            var cause = "No API of GitHub, GitLab or Gitea shows the repository to the token. Check its rights, or set 'api'.";
+            var cause =
+                    "No API of GitHub, GitLab or Gitea shows the repository to the token. Check its rights, or set 'api'.";
             targets.dropStatuses(cause);
             return repository.previews().isPresent() ? fail(cause) : afterApi();
         }
@@ -101,7 +103,8 @@ final class Scanner {
             open.add(pull.source().pull());
             targets.pullIs(pull);
         });
-        boolean more = (!page.isArray() || page.size() >= scan.pageSize()) && scan.position() * scan.pageSize() < PULLS_MAX;
+        boolean more =
+                (!page.isArray() || page.size() >= scan.pageSize()) && scan.position() * scan.pageSize() < PULLS_MAX;
         return more
                 ? scan.withOpen(open).at(Scan.Step.PULLS, scan.position() + 1)
                 : scan.withOpen(open).at(Scan.Step.MISSING_PULLS, 0);
@@ -125,7 +128,8 @@ final class Scanner {
         } else {
             return fail("Cannot read pull request %d. %s".formatted(number, response.cause()));
         }
-        return scan.withOpen(Stream.concat(scan.open().stream(), Stream.of(number)).toList());
+        return scan.withOpen(
+                Stream.concat(scan.open().stream(), Stream.of(number)).toList());
     }
 
     private Scan fail(String cause) {

@@ -23,7 +23,6 @@ final class Sentences {
     /** Returns the end of a program's error output. */
     static String lastLines(String output) {
         var lines = output.lines().filter(one -> !one.isBlank()).distinct().toList();
-        return line(
-                lines.stream().skip(Math.max(0, lines.size() - ERROR_LINES)).collect(Collectors.joining(" ")), 400);
+        return line(lines.stream().skip(Math.max(0, lines.size() - ERROR_LINES)).collect(Collectors.joining(" ")), 400);
     }
 }

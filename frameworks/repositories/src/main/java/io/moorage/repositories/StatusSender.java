@@ -49,7 +49,8 @@ final class StatusSender {
     void report(Target target) {
         var logs = target.run().logs();
         switch (target.phase()) {
-            case APPROVAL -> add(target, "", State.WAITING, "Comes from a fork, and waits for a member's approval.", logs);
+            case APPROVAL ->
+                add(target, "", State.WAITING, "Comes from a fork, and waits for a member's approval.", logs);
             case QUEUED -> add(target, "", State.RUNNING, "Releasing to %s.".formatted(target.application()), logs);
             case FAILED -> add(target, "", State.FAILED, target.message(), logs);
             case SUCCEEDED -> {
@@ -102,7 +103,13 @@ final class StatusSender {
                     ? publicUrl.map(base -> base + first.link()).orElse("")
                     : first.link();
             var status = new CommitStatus(
-                    first.run(), first.commit(), first.ref(), first.context(), first.state(), first.description(), link);
+                    first.run(),
+                    first.commit(),
+                    first.ref(),
+                    first.context(),
+                    first.state(),
+                    first.description(),
+                    link);
             client.send(forge, status).ifPresent(response -> accept(response, now));
         }
     }
@@ -111,7 +118,8 @@ final class StatusSender {
         // GitLab rejects a state that the commit already has.
         boolean done = response.ok() || response.cause().contains("Cannot transition status");
         // GitLab forbids single branches, which must not hold up the others.
-        boolean refused = response.status() == 401 || (response.status() == 403 && response.cause().contains("rate limit"));
+        boolean refused = response.status() == 401
+                || (response.status() == 403 && response.cause().contains("rate limit"));
         problem = done ? "" : response.cause();
         if (response.temporary() || refused) {
             retryAt = now.plus(refused ? RETRY_REFUSED : RETRY);

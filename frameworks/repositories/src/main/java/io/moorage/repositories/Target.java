@@ -114,7 +114,10 @@ public record Target(
     }
 
     Optional<Instant> expiresAt(Repository repository) {
-        return repository.previews().filter(any -> isPreview()).map(previews -> run.startedAt().plus(previews.expire()));
+        return repository
+                .previews()
+                .filter(any -> isPreview())
+                .map(previews -> run.startedAt().plus(previews.expire()));
     }
 
     Target in(Phase next, String text, Instant now) {
@@ -132,7 +135,10 @@ public record Target(
     }
 
     Target withFiles(String bundle, String commitTitle) {
-        return with(new Run(run.number, run.settings, run.startedAt, bundle, run.releaseBefore, run.logs), commitTitle, url);
+        return with(
+                new Run(run.number, run.settings, run.startedAt, bundle, run.releaseBefore, run.logs),
+                commitTitle,
+                url);
     }
 
     Target afterRelease(int number) {

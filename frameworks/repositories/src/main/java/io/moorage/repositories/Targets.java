@@ -152,7 +152,14 @@ final class Targets {
 
     /** Runs a target's commit again, or for the first time after its approval. */
     void restart(Target old) {
-        start(old.name(), old.application(), old.source(), old.commit(), old.title(), old.run().settings(), Phase.QUEUED);
+        start(
+                old.name(),
+                old.application(),
+                old.source(),
+                old.commit(),
+                old.title(),
+                old.run().settings(),
+                Phase.QUEUED);
     }
 
     void put(Target next) {
@@ -169,15 +176,29 @@ final class Targets {
 
     private boolean isAt(String name, String commit, String settings) {
         return find(name)
-                .filter(old -> old.commit().equals(commit) && old.run().settings().equals(settings))
+                .filter(old ->
+                        old.commit().equals(commit) && old.run().settings().equals(settings))
                 .isPresent();
     }
 
     private void start(
-            String name, String application, Target.Source source, String commit, String title, String settings, Phase phase) {
+            String name,
+            String application,
+            Target.Source source,
+            String commit,
+            String title,
+            String settings,
+            Phase phase) {
         var old = find(name);
         old.filter(before -> !before.commit().equals(commit))
-                .ifPresent(before -> cancel(before, "Replaced by the commit %.10s.%s".formatted(commit, before.phase() == Phase.RELEASING ? " Its release had begun, and serves until a newer one." : "")));
+                .ifPresent(before -> cancel(
+                        before,
+                        "Replaced by the commit %.10s.%s"
+                                .formatted(
+                                        commit,
+                                        before.phase() == Phase.RELEASING
+                                                ? " Its release had begun, and serves until a newer one."
+                                                : "")));
         var message = phase == Phase.APPROVAL
                 ? "Comes from a fork. To run it: moor repository approve %s --pull %d --commit %s"
                         .formatted(id, source.pull(), commit)
@@ -204,6 +225,7 @@ final class Targets {
     private String settings(Object own) {
         var sorted = own instanceof Map<?, ?> map ? new TreeMap<>(map) : own;
         var all = List.of(repository.path(), repository.include(), repository.test(), sorted);
-        return BundleManifest.digest(all.toString().getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        return BundleManifest.digest(all.toString().getBytes(StandardCharsets.UTF_8))
+                .substring(0, 16);
     }
 }

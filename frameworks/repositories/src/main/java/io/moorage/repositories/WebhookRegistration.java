@@ -11,7 +11,8 @@ record WebhookRegistration(GitClient client, Forge forge, String address, int se
     Webhook advance(Webhook state) {
         var key = address + " " + secretVersion;
         var now = client.context().now();
-        if (state.key().equals(key) && (state.problem().isEmpty() || now.isBefore(state.triedAt().plus(RETRY)))) {
+        if (state.key().equals(key)
+                && (state.problem().isEmpty() || now.isBefore(state.triedAt().plus(RETRY)))) {
             return state;
         }
         if (state.obsolete().isEmpty()) {

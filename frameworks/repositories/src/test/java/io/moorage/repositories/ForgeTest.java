@@ -34,7 +34,9 @@ class ForgeTest {
         assertThat(pull("fix", "{'id': 1}").source()).isEqualTo(new Target.Source("refs/pull/7/head", "fix", 7, false));
         assertThat(pull("fix", "{'id': 2}").source().fork()).isTrue();
         assertThat(pull("fix", "null").source().fork()).as("a deleted fork").isTrue();
-        assertThat(pull("refs/pull/7/head", "{'id': 1}").source().fork()).as("AGit").isTrue();
+        assertThat(pull("refs/pull/7/head", "{'id': 1}").source().fork())
+                .as("AGit")
+                .isTrue();
     }
 
     @Test
@@ -50,9 +52,15 @@ class ForgeTest {
                 """;
         var sha = "'" + COMMIT + "'";
 
-        assertThat(GITLAB.readPull(json(request.formatted(sha, 3))).orElseThrow().source())
+        assertThat(GITLAB.readPull(json(request.formatted(sha, 3)))
+                        .orElseThrow()
+                        .source())
                 .isEqualTo(new Target.Source("refs/merge-requests/7/head", "fix", 7, false));
-        assertThat(GITLAB.readPull(json(request.formatted(sha, "null"))).orElseThrow().source().fork()).isTrue();
+        assertThat(GITLAB.readPull(json(request.formatted(sha, "null")))
+                        .orElseThrow()
+                        .source()
+                        .fork())
+                .isTrue();
         assertThat(GITLAB.readPull(json(request.formatted("null", 3)))).isEmpty();
         assertThat(GITLAB.readPull(json(request.formatted("'--all'", 3)))).isEmpty();
         assertThat(Forge.isClosed(json("{'state': 'locked'}"))).isFalse();
@@ -61,18 +69,24 @@ class ForgeTest {
 
     @Test
     void shouldUseEachServersWordsForAStatus() {
-        assertThat(Stream.of(State.values()).map(state -> status(GITHUB, state, "").path("state").asText()))
+        assertThat(Stream.of(State.values())
+                        .map(state -> status(GITHUB, state, "").path("state").asText()))
                 .containsExactly("pending", "pending", "success", "failure", "error");
-        assertThat(Stream.of(State.values()).map(state -> status(GITLAB, state, "").path("state").asText()))
+        assertThat(Stream.of(State.values())
+                        .map(state -> status(GITLAB, state, "").path("state").asText()))
                 .containsExactly("pending", "running", "success", "failed", "canceled");
         assertThat(status(GITLAB, State.FAILED, "No."))
-                .isEqualTo(json("{'state': 'failed', 'name': 'moorage/shop/staging', 'description': 'No.', 'ref': 'main'}"));
-        assertThat(GITLAB.statusUrl(COMMIT)).isEqualTo("https://gitlab.com/api/v4/projects/shop%2Fweb/statuses/" + COMMIT);
+                .isEqualTo(json(
+                        "{'state': 'failed', 'name': 'moorage/shop/staging', 'description': 'No.', 'ref': 'main'}"));
+        assertThat(GITLAB.statusUrl(COMMIT))
+                .isEqualTo("https://gitlab.com/api/v4/projects/shop%2Fweb/statuses/" + COMMIT);
     }
 
     @Test
     void shouldFitADescriptionIntoGitHubsLimits() {
-        var description = status(GITHUB, State.FAILED, "\uD83D\uDE00 \"x\"\n".repeat(100)).path("description").asText();
+        var description = status(GITHUB, State.FAILED, "\uD83D\uDE00 \"x\"\n".repeat(100))
+                .path("description")
+                .asText();
 
         assertThat(description).hasSize(140).startsWith("? \"x\" ?").endsWith("...");
     }

@@ -27,7 +27,8 @@ class RemoteTest {
         assertThat(apis("http://[::1]:3000/shop/web.git", Optional.empty()))
                 .containsExactly(
                         "http://[::1]:3000/api/v1/repos/shop/web",
-                        "http://[::1]:3000/api/v4/projects/shop%2Fweb", "http://[::1]:3000/api/v3/repos/shop/web");
+                        "http://[::1]:3000/api/v4/projects/shop%2Fweb",
+                        "http://[::1]:3000/api/v3/repos/shop/web");
         assertThat(apis("/srv/git/web.git", Optional.empty())).isEmpty();
     }
 
@@ -49,7 +50,8 @@ class RemoteTest {
 
     @Test
     void shouldRejectWhatGitWouldTakeForAnOptionOrAProgram() {
-        for (var url : List.of("--upload-pack=id", "ext::sh -c id", "ssh://-oProxyCommand=id/a", "-a:b", "host:-a", "")) {
+        for (var url :
+                List.of("--upload-pack=id", "ext::sh -c id", "ssh://-oProxyCommand=id/a", "-a:b", "host:-a", "")) {
             assertThatThrownBy(() -> Remote.parse(url)).as(url).isInstanceOf(IllegalArgumentException.class);
         }
     }
@@ -57,8 +59,26 @@ class RemoteTest {
     @Test
     void shouldAcceptNoAddressWithACharacterThatAShellOrGitsConfigurationReads() {
         var pieces = List.of(
-                "https://", "ssh://", "git@", "host", ":", "22", "/", "a/b", ".git", "-", "\"", "'", "\n", " ", "$", "`",
-                ";", "\\", "#", "%0a");
+                "https://",
+                "ssh://",
+                "git@",
+                "host",
+                ":",
+                "22",
+                "/",
+                "a/b",
+                ".git",
+                "-",
+                "\"",
+                "'",
+                "\n",
+                " ",
+                "$",
+                "`",
+                ";",
+                "\\",
+                "#",
+                "%0a");
         var random = new Random(1);
         int accepted = 0;
         for (int i = 0; i < 20_000; i++) {

@@ -89,7 +89,9 @@ public record Environment(String application, String name) {
 
     /** Returns whether a host name or path has this environment's name as a word. */
     public boolean isNamedIn(String text) {
-        return Pattern.compile("(?<![a-z0-9])" + name + "(?![a-z0-9])").matcher(text).find();
+        return Pattern.compile("(?<![a-z0-9])" + name + "(?![a-z0-9])")
+                .matcher(text)
+                .find();
     }
 
     /** Returns the ID of a workload's copy, such as {@code shop/web-staging}. A suffix keeps it in its team's reserved IDs. */

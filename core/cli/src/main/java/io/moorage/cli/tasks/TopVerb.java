@@ -16,7 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "top", description = "Show the CPU and memory that tasks use now, their requests, and recent evictions.")
+@Command(
+        name = "top",
+        description = "Show the CPU and memory that tasks use now, their requests, and recent evictions.")
 public final class TopVerb extends UsageQueryVerb {
     enum View {
         tasks,

@@ -35,8 +35,8 @@ public record RequestFigures(JsonNode json) {
     /** Returns the current figures of the workload in a row of {@code /usage/top}, if it has requests. */
     public Optional<JsonNode> ofRow(JsonNode row) {
         return items().stream()
-                .filter(item ->
-                        item.path("id").equals(row.path("workload")) && item.path("role").equals(row.path("role")))
+                .filter(item -> item.path("id").equals(row.path("workload"))
+                        && item.path("role").equals(row.path("role")))
                 .findFirst()
                 .map(item -> Json.object()
                         .put("perSecond", item.path("requests").asDouble() / seconds())
@@ -53,7 +53,8 @@ public record RequestFigures(JsonNode json) {
             field.accept(
                     "traffic",
                     "%d %s in the last %s, of which %d failed"
-                            .formatted(requests, requests == 1 ? "request" : "requests", period, sum(counted, "errors")));
+                            .formatted(
+                                    requests, requests == 1 ? "request" : "requests", period, sum(counted, "errors")));
         } else if (!counted.isEmpty()) {
             field.accept("traffic", "no requests in the last " + period);
         }
@@ -92,7 +93,9 @@ public record RequestFigures(JsonNode json) {
     }
 
     private static double errorPercent(JsonNode row) {
-        return 100 * row.path("errors").asDouble() / Math.max(1, row.path("requests").asLong());
+        return 100
+                * row.path("errors").asDouble()
+                / Math.max(1, row.path("requests").asLong());
     }
 
     private static long sum(List<JsonNode> items, String field) {

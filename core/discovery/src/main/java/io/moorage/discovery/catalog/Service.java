@@ -124,7 +124,8 @@ public record Service(
         /** Returns the port as that relay serves it. */
         public Port atRelay() {
             return new Port(
-                    0, http, List.of(), List.of(), backends, List.of(), List.of(), index, "", sticky, http2, false, canary);
+                    0, http, List.of(), List.of(), backends, List.of(), List.of(), index, "", sticky, http2, false,
+                    canary);
         }
     }
 

@@ -20,7 +20,10 @@ abstract class ClientSide extends ChannelInboundHandlerAdapter {
 
     final Channel channel;
     final Setup setup;
-    @Nullable Exchange exchange;
+
+    @Nullable
+    Exchange exchange;
+
     long idleMillis;
 
     private RequestLog.@Nullable Entry logged;

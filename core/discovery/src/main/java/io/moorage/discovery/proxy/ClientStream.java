@@ -169,7 +169,8 @@ final class ClientStream extends ClientSide {
 
     @Override
     void write(HttpObject part) {
-        boolean interim = part instanceof HttpResponse response && response.status().code() < 200;
+        boolean interim =
+                part instanceof HttpResponse response && response.status().code() < 200;
         if (part instanceof LastHttpContent && !interim) {
             idleMillis = 0;
             channel.write(part).addListener(written -> {

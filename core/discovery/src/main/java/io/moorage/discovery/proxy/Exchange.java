@@ -101,7 +101,8 @@ final class Exchange {
             request.message().headers().set(HttpHeaderNames.HOST, address(backend));
         }
         // A server that accepts WebSockets beside HTTP/2 does so with HTTP/1.
-        var address = request.webSocket() ? new Service.Backend(backend.key(), backend.host(), backend.port()) : backend;
+        var address =
+                request.webSocket() ? new Service.Backend(backend.key(), backend.host(), backend.port()) : backend;
         var pooled = mayReuse ? pool.take(address) : Optional.<InstanceSide>empty();
         if (pooled.isPresent()) {
             send(pooled.get());

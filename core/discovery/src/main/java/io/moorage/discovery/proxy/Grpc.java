@@ -57,15 +57,14 @@ final class Grpc {
     }
 
     private static void describe(Rejection rejection, HttpHeaders headers) {
-        int status =
-                switch (rejection.status()) {
-                    case 400 -> INTERNAL;
-                    case 401 -> UNAUTHENTICATED;
-                    case 403 -> PERMISSION_DENIED;
-                    case 404 -> UNIMPLEMENTED;
-                    case 421, 429, 502, 503, 504 -> UNAVAILABLE;
-                    default -> UNKNOWN;
-                };
+        int status = switch (rejection.status()) {
+            case 400 -> INTERNAL;
+            case 401 -> UNAUTHENTICATED;
+            case 403 -> PERMISSION_DENIED;
+            case 404 -> UNIMPLEMENTED;
+            case 421, 429, 502, 503, 504 -> UNAVAILABLE;
+            default -> UNKNOWN;
+        };
         var message = URLEncoder.encode(String.valueOf(rejection.getMessage()), StandardCharsets.UTF_8);
         headers.setInt(STATUS, status).set("grpc-message", message.replace('+', ' '));
     }

@@ -55,7 +55,8 @@ final class RequestCounts {
             for (int status = 0; status < WorkloadCounts.STATUSES; status++) {
                 long count = byStatus.get(status);
                 if (count > 0) {
-                    text.append("moorage_proxy_requests_total{app=\"%s\",code=\"%d\"} %d\n".formatted(id, status, count));
+                    text.append(
+                            "moorage_proxy_requests_total{app=\"%s\",code=\"%d\"} %d\n".formatted(id, status, count));
                 }
             }
         });

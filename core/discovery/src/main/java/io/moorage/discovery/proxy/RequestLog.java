@@ -114,8 +114,7 @@ public final class RequestLog implements AutoCloseable {
             workload.of(entry.release).add(entry.isError(), entry.latencyNanos);
         }
         if (!entry.cause.isEmpty()) {
-            failures.add(app, entry.status, entry.cause, System.nanoTime())
-                    .ifPresent(LOG::warn);
+            failures.add(app, entry.status, entry.cause, System.nanoTime()).ifPresent(LOG::warn);
         }
         if (out.isPresent()) {
             // The query is left out, because it may hold credentials.

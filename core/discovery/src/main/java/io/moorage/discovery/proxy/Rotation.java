@@ -59,7 +59,8 @@ final class Rotation {
         Group(List<Service.Backend> backends) {
             this.backends = backends;
             severalReleases = backends.stream()
-                    .anyMatch(backend -> !backend.release().equals(backends.getFirst().release()));
+                    .anyMatch(backend ->
+                            !backend.release().equals(backends.getFirst().release()));
         }
 
         int turn() {

@@ -28,8 +28,8 @@ interface Router {
             throws Rejection {
         var headers = head.message().headers();
         var affinity = Affinity.of(route, headers, client);
-        Logins.Admitted admitted = () ->
-                balancer.request(route, head, logged, affinity, lookup.andThen(found -> found.filter(route::mayPassRequestsTo)));
+        Logins.Admitted admitted = () -> balancer.request(
+                route, head, logged, affinity, lookup.andThen(found -> found.filter(route::mayPassRequestsTo)));
         return route.login.isEmpty() ? admitted.lease() : balancer.logins().admit(route.login.get(), headers, admitted);
     }
 

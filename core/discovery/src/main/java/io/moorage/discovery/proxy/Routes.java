@@ -120,10 +120,7 @@ record Routes(
     }
 
     private Set<String> services(Predicate<Route> selected) {
-        return tcpRoutes()
-                .filter(selected)
-                .map(route -> route.service)
-                .collect(Collectors.toSet());
+        return tcpRoutes().filter(selected).map(route -> route.service).collect(Collectors.toSet());
     }
 
     Set<Login> logins() {

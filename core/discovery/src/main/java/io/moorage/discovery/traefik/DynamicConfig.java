@@ -126,7 +126,10 @@ record DynamicConfig(
             balancer.put("passHostHeader", true);
         }
         if (port.sticky()) {
-            balancer.putObject("sticky").putObject("cookie").put("httpOnly", true).put("sameSite", "lax");
+            balancer.putObject("sticky")
+                    .putObject("cookie")
+                    .put("httpOnly", true)
+                    .put("sameSite", "lax");
         }
         var canary = port.canary();
         long canaries = canary.keys().size();

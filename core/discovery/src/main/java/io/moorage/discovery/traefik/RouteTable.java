@@ -53,7 +53,8 @@ record RouteTable(List<Target> targets, Map<String, TlsClaim> tls) {
                     if (taken.add(route.host() + route.path())) {
                         routes.add(route);
                     }
-                    if ((port.acme() && settings.hasAcme()) || !route.tlsSecret().isEmpty()) {
+                    if ((port.acme() && settings.hasAcme())
+                            || !route.tlsSecret().isEmpty()) {
                         var claim = new TlsClaim(
                                 service.id(),
                                 service.role(),

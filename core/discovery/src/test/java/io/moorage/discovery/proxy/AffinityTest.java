@@ -184,8 +184,8 @@ class AffinityTest {
     @Test
     void shouldFindOnlyItsOwnCookie() {
         var route = new Routes.Route("/web", port(0, Canary.NONE));
-        var others = List.of(
-                new Routes.Route("/web", port(1, Canary.NONE)), new Routes.Route("/api", port(0, Canary.NONE)));
+        var others =
+                List.of(new Routes.Route("/web", port(1, Canary.NONE)), new Routes.Route("/api", port(0, Canary.NONE)));
         var name = StickyCookie.read(route, new DefaultHttpHeaders(), false).name();
         var pieces = List.of(name, "=", ";", " ", "\"", ",", "x", "%");
         var random = new Random(1);

@@ -154,7 +154,8 @@ class Http2ClientsTest {
 
     @Test
     void shouldForwardNoMoreThanTheAnnouncedLength() throws Exception {
-        var client = through.http2().headers(1, POST + "|content-length=2", false).data(1, "up", false);
+        var client =
+                through.http2().headers(1, POST + "|content-length=2", false).data(1, "up", false);
         var server = through.accept();
         server.until("||up");
 
@@ -305,6 +306,8 @@ class Http2ClientsTest {
     }
 
     private void awaitWaiting(int requests) {
-        Await.until("the queue's length", () -> through.masters.load().path("waiting").asInt() == requests);
+        Await.until(
+                "the queue's length",
+                () -> through.masters.load().path("waiting").asInt() == requests);
     }
 }

@@ -107,7 +107,10 @@ class Http2InstancesTest {
         assertThat(sent).isBetween(2 * Http2Peer.WINDOW_BYTES, 5 * Http2Peer.WINDOW_BYTES);
 
         server.headers(3, "grpc-status=0", true).reset(3, Http2Error.NO_ERROR).roundTrip();
-        client.data(1, "late", false).returnWindow(0, sent).returnWindow(1, sent).take(sent);
+        client.data(1, "late", false)
+                .returnWindow(0, sent)
+                .returnWindow(1, sent)
+                .take(sent);
         assertThat(client.next()).isEqualTo("HEADERS 1 END grpc-status=0");
     }
 
@@ -131,7 +134,8 @@ class Http2InstancesTest {
     private static int fillUntilStalled(Http2Peer sender, int stream, int window) throws Exception {
         int sent = 0;
         for (int stalls = 0; stalls < 3 && sent < 10 * window; ) {
-            int open = (int) (Math.min(window + sender.returned(stream), Http2Peer.WINDOW_BYTES + sender.returned(0)) - sent);
+            int open = (int)
+                    (Math.min(window + sender.returned(stream), Http2Peer.WINDOW_BYTES + sender.returned(0)) - sent);
             sender.fill(stream, open).roundTrip();
             sent += open;
             stalls = open == 0 ? stalls + 1 : 0;
@@ -210,7 +214,8 @@ class Http2InstancesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {":status=abc", ":status=101", ":status=200|content-length=2", "a=b", ":status=200|a=1\r\nb: 2"})
+    @ValueSource(
+            strings = {":status=abc", ":status=101", ":status=200|content-length=2", "a=b", ":status=200|a=1\r\nb: 2"})
     void shouldRejectAMalformedResponse(String response) throws Exception {
         var client = through.http("POST / HTTP/1.1|Host: web.test||");
         accept().headers(3, response, true);

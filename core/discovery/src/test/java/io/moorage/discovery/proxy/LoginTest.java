@@ -102,15 +102,19 @@ class LoginTest {
                         .startsWith("HTTP/1.1 401")
                         .containsIgnoringCase("WWW-Authenticate: Basic realm=\"staff\"");
             }
-            var client = through.connect(port).send("POST /first HTTP/1.1|Host: web.test|%sContent-Length: 4||ping".formatted(SESAME));
+            var client = through.connect(port)
+                    .send("POST /first HTTP/1.1|Host: web.test|%sContent-Length: 4||ping".formatted(SESAME));
             var instance = through.accept();
             assertThat(instance.until("ping")).startsWith("POST /first").contains(SESAME);
             instance.send(OK);
             client.until("ok");
 
-            assertThat(client.send(GET).head()).as("the next request of the connection").startsWith("HTTP/1.1 401");
+            assertThat(client.send(GET).head())
+                    .as("the next request of the connection")
+                    .startsWith("HTTP/1.1 401");
         }
-        Await.until("the log has the requests", () -> through.accessLog.toString().contains("/first"));
+        Await.until(
+                "the log has the requests", () -> through.accessLog.toString().contains("/first"));
         assertThat(through.accessLog.toString()).doesNotContain("sesame", "Basic");
     }
 

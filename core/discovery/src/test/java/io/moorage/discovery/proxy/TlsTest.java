@@ -112,7 +112,11 @@ class TlsTest {
     @CsvSource({"web.test, true", "other.test, true", "a.other.test, false", "plain.test, false", "none.test, false"})
     void shouldServeEveryHttpsHostOfItsCertificateOverHttp2(String host, boolean served) throws Exception {
         var wildcard = TestCertificate.of("web.test", "*.test");
-        through.serve(WEB, OTHER, new HostRoute("a.other.test", "", "", "tls", true), new HostRoute("plain.test", "", "", "", true));
+        through.serve(
+                WEB,
+                OTHER,
+                new HostRoute("a.other.test", "", "", "tls", true),
+                new HostRoute("plain.test", "", "", "", true));
         through.offer("web.test", "red", wildcard);
         through.offer("a.other.test", "blue", TestCertificate.of("a.other.test"));
         var client = Http2Peer.client(through.https(TestCertificate.trusting(wildcard), "web.test", "TLSv1.3", "h2"));

@@ -41,8 +41,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What Traefik gets, and when it counts as having withdrawn an instance. {@code TraefikTest} runs the real one. */
 class TraefikConfigTest {
     private static final InetSocketAddress ANY = InetSocketAddress.createUnresolved("127.0.0.1", 443);
-    private static final IngressSettings SETTINGS =
-            new IngressSettings("traefik", Map.of("TRAEFIK_CERTIFICATESRESOLVERS_ACME_ACME_EMAIL", "a@a.test"), ANY, ANY, Set.of(7000), Set.of(), Duration.ofSeconds(60), 80, 443);
+    private static final IngressSettings SETTINGS = new IngressSettings(
+            "traefik",
+            Map.of("TRAEFIK_CERTIFICATESRESOLVERS_ACME_ACME_EMAIL", "a@a.test"),
+            ANY,
+            ANY,
+            Set.of(7000),
+            Set.of(),
+            Duration.ofSeconds(60),
+            80,
+            443);
     private static final Backend ONE = new Backend("one", "127.0.0.1", 31_000);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 

@@ -5,13 +5,13 @@ import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.SharedSlots;
+import io.moorage.master.stores.Grant;
 import io.moorage.master.stores.StoreThreads;
 import io.moorage.master.transfers.RequestBytes;
-import io.moorage.master.stores.Grant;
 import io.vertx.core.Future;
-import java.io.InputStream;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.io.InputStream;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -31,20 +31,19 @@ public final class ArchiveUploads {
     public void store(RoutingContext context, Role role, Consumer<String> next) {
         var grant = bundles.authorizeUpload(Caller.of(context), Optional.of(role));
         var body = RequestBytes.ofAnyLength(context.request());
-        unpack(grant, body)
-                .onComplete(result -> {
-                    if (body.isBroken()) {
-                        body.close();
-                        return;
-                    }
-                    body.discard();
-                    if (result.failed()) {
-                        StoreThreads.fail(context, result.cause());
-                    } else {
-                        AuditLog.asked(context, JsonObject.of("role", role.value(), "bundle", result.result()));
-                        next.accept(result.result());
-                    }
-                });
+        unpack(grant, body).onComplete(result -> {
+            if (body.isBroken()) {
+                body.close();
+                return;
+            }
+            body.discard();
+            if (result.failed()) {
+                StoreThreads.fail(context, result.cause());
+            } else {
+                AuditLog.asked(context, JsonObject.of("role", role.value(), "bundle", result.result()));
+                next.accept(result.result());
+            }
+        });
     }
 
     /** Returns the ID of the bundle with an archive's content. */

@@ -252,7 +252,8 @@ public final class AutomaticCertificates implements Feature, AutoCloseable {
             return fresh.get().hosts();
         }
         var hosts = named.automatic(master.authority().rules().current().launchPolicy()).stream()
-                .filter(host -> service().isPresent() || validChain(served(host)).isPresent())
+                .filter(host ->
+                        service().isPresent() || validChain(served(host)).isPresent())
                 .toList();
         listed = Optional.of(new Listed(hosts, System.nanoTime()));
         return hosts;

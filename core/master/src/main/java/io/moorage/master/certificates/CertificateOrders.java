@@ -59,8 +59,8 @@ final class CertificateOrders implements AutoCloseable {
                 dns.ifPresent(challenge -> changeZones(() -> run(
                         epoch,
                         host,
-                        account -> client.orderWildcard(
-                                host.name(), challenge, records.of(epoch, challenge), account))));
+                        account ->
+                                client.orderWildcard(host.name(), challenge, records.of(epoch, challenge), account))));
             } else if (running.size() < RUNNING_MAX && running.add(host.name())) {
                 threads.execute(() -> run(epoch, host, account -> client.order(host.name(), host.role(), account)));
             }

@@ -202,7 +202,9 @@ public final class CertificateRoutes implements Feature, ValueCheck {
                     return new KeySource(
                             new Use(host, one.claims().getFirst().app(), served.secret(), granted),
                             one.claims().stream().map(AutomaticHost.Claim::role).toList(),
-                            Optional.of(served).filter(AutomaticHost::isWildcard).map(AutomaticHost::name),
+                            Optional.of(served)
+                                    .filter(AutomaticHost::isWildcard)
+                                    .map(AutomaticHost::name),
                             () -> automatic.bundle(served));
                 });
     }

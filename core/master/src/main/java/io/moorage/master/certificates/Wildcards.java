@@ -29,7 +29,9 @@ record Wildcards(List<String> names, Predicate<AutomaticHost> valid) {
 
     /** Returns all certificates to keep up. A wildcard is among them before it has a route. */
     List<AutomaticHost> wanted(List<AutomaticHost> hosts) {
-        return Stream.concat(all().stream(), hosts.stream().filter(host -> !ordered(host).isWildcard()))
+        return Stream.concat(
+                        all().stream(),
+                        hosts.stream().filter(host -> !ordered(host).isWildcard()))
                 .toList();
     }
 

@@ -50,12 +50,13 @@ public final class CheckpointArea implements StoreArea, AutoCloseable {
                 ? List.of()
                 : catalog().usage().entrySet().stream()
                         .filter(use -> visible.test(use.getKey()))
-                        .map(use -> new StoreApi.StoreAreaUse(
-                                name(),
-                                use.getKey().value(),
-                                use.getValue(),
-                                Optional.of(quotaBytes.getAsLong()),
-                                "When their workload replaces them, or with 'moor rm --purge' (engines) or 'moor store delete'."))
+                        .map(
+                                use -> new StoreApi.StoreAreaUse(
+                                        name(),
+                                        use.getKey().value(),
+                                        use.getValue(),
+                                        Optional.of(quotaBytes.getAsLong()),
+                                        "When their workload replaces them, or with 'moor rm --purge' (engines) or 'moor store delete'."))
                         .sorted(Comparator.comparing(StoreApi.StoreAreaUse::role))
                         .toList();
     }

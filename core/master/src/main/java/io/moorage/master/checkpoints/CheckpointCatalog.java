@@ -184,8 +184,8 @@ final class CheckpointCatalog {
                                 from.directory().id(),
                                 from.until()))
                 .orElse("");
-        var marker = (String.join("\n", directory.role().value(), directory.id(), clusterId) + sourceLines)
-                .getBytes(UTF_8);
+        var marker =
+                (String.join("\n", directory.role().value(), directory.id(), clusterId) + sourceLines).getBytes(UTF_8);
         store.put(directory.markerKey(), new ByteArrayInputStream(marker), marker.length);
         return directories.merge(
                 directory,

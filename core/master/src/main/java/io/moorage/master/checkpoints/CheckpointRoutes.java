@@ -123,7 +123,11 @@ public final class CheckpointRoutes implements Feature {
 
     private void listDirectories(Call<Empty, StoreApi.StoreDirectories> call) {
         var caller = call.caller();
-        threads.submit(area, () -> area.isUnused() ? Map.<CheckpointDirectory, Long>of() : area.catalog().sizes())
+        threads.submit(
+                        area,
+                        () -> area.isUnused()
+                                ? Map.<CheckpointDirectory, Long>of()
+                                : area.catalog().sizes())
                 .map(sizes -> new StoreApi.StoreDirectories(sizes.entrySet().stream()
                         .filter(entry -> entry.getKey().isNamed()
                                 && owns(caller, entry.getKey().role()))
@@ -148,7 +152,8 @@ public final class CheckpointRoutes implements Feature {
         }
         change(call, directory, catalog -> {
             catalog.setSource(
-                    directory, new CheckpointCatalog.Source(source, Instant.now().plus(SOURCE_LIFETIME)));
+                    directory,
+                    new CheckpointCatalog.Source(source, Instant.now().plus(SOURCE_LIFETIME)));
         });
     }
 

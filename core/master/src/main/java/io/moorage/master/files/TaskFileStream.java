@@ -61,7 +61,8 @@ public final class TaskFileStream extends InputStream {
 
     private ToMaster.FileContent fetch(long offset) {
         try {
-            return CompletableFuture.supplyAsync(() -> source.apply(offset), step -> eventLoop.runOnContext(any -> step.run()))
+            return CompletableFuture.supplyAsync(
+                            () -> source.apply(offset), step -> eventLoop.runOnContext(any -> step.run()))
                     .thenCompose(Future::toCompletionStage)
                     .join();
         } catch (CompletionException e) {

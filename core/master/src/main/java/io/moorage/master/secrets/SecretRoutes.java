@@ -25,15 +25,12 @@ import io.moorage.protocol.json.RecordReader;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Comparator;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.HexFormat;
-import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,6 +38,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The routes that set, list, copy, roll back and remove secrets. None returns a value.
@@ -144,7 +144,8 @@ public record SecretRoutes(
                 call.context(),
                 JsonObject.of("name", target.name(), "role", target.role().value(), "from", from.value()));
         var source = find(call, new SecretId(from, target.name()));
-        var cannot = "Cannot copy %s to role '%s': ".formatted(source.id(), target.role().value());
+        var cannot = "Cannot copy %s to role '%s': "
+                .formatted(source.id(), target.role().value());
         for (var role : List.of(from, target.role())) {
             if (!master.authority().managesSecrets(call.caller(), role)) {
                 throw new HttpException(
@@ -156,7 +157,8 @@ public record SecretRoutes(
         if (!ofSameApplication(from, target.role())) {
             throw new HttpException(
                     400,
-                    cannot + "the roles are not environments of the same application and team. Set the secret instead.");
+                    cannot
+                            + "the roles are not environments of the same application and team. Set the secret instead.");
         }
         var value = secrets.cipher()
                 .decrypt(source)
@@ -177,22 +179,35 @@ public record SecretRoutes(
         // The ID comes first, so that the audit log also has that of an invalid request.
         var id = id(context);
         var body = RecordReader.REQUEST.read(json, SecretApi.SecretValue.class);
-        if (Stream.of(body.value(), body.base64(), body.derived()).filter(Optional::isPresent).count() != 1) {
+        if (Stream.of(body.value(), body.base64(), body.derived())
+                        .filter(Optional::isPresent)
+                        .count()
+                != 1) {
             throw new IllegalArgumentException("The request body must have one of 'value', 'base64' and 'derived'.");
         }
-        set(context, id, sized(body.derived().map(derived -> derive(context, id, derived)).orElseGet(() -> value(body))));
+        set(
+                context,
+                id,
+                sized(body.derived()
+                        .map(derived -> derive(context, id, derived))
+                        .orElseGet(() -> value(body))));
     }
 
     /** Lets an operator, which can read no secret, publish a password that its tasks compute too. */
     private Blob derive(RoutingContext context, SecretId id, SecretApi.DerivedSecret derived) {
         var source = new SecretId(id.role(), derived.from());
         if (!master.authority().managesSecrets(Caller.of(context), id.role())) {
-            throw new HttpException(403, "You may not manage the secrets of role '%s'.".formatted(id.role().value()));
+            throw new HttpException(
+                    403,
+                    "You may not manage the secrets of role '%s'."
+                            .formatted(id.role().value()));
         }
-        var key = Optional.ofNullable(master.loop().published().state().decided().secrets().get(source))
+        var key = Optional.ofNullable(
+                        master.loop().published().state().decided().secrets().get(source))
                 .flatMap(secrets.cipher()::decrypt)
                 .orElseThrow(() -> new HttpException(
-                        409, "Cannot derive %s: %s does not exist, or this master lacks its key.".formatted(id, source)));
+                        409,
+                        "Cannot derive %s: %s does not exist, or this master lacks its key.".formatted(id, source)));
         try {
             var mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key.toBytes(), mac.getAlgorithm()));

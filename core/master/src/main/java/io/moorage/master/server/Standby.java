@@ -189,7 +189,8 @@ public final class Standby {
                 .compose(client::request) // throws while this master shuts down
                 .recover(error -> Future.failedFuture(new ConnectException(error.toString()))) // nothing was sent
                 .onSuccess(request -> {
-                    // Without a handler, Vert.x logs an error if the leader rejects a request before its body has ended.
+                    // Without a handler, Vert.x logs an error if the leader rejects a request before its body has
+                    // ended.
                     request.exceptionHandler(error -> LOG.debug("A forwarded request was cut short.", error));
                     var connection = request.connection();
                     if (connections.put(connection, target) == null) {

@@ -203,8 +203,8 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             SettingType.text("1.2|1.3", "1.2 or 1.3", "1[.][23]"),
             "1.3",
             "oldest TLS version that HTTPS clients may use");
-    public static final Setting<URI> OIDC_ISSUER =
-            new Setting<>("oidc-issuer", SettingType.BASE_URL, "none", "the OpenID Connect provider for single sign-on");
+    public static final Setting<URI> OIDC_ISSUER = new Setting<>(
+            "oidc-issuer", SettingType.BASE_URL, "none", "the OpenID Connect provider for single sign-on");
     static final Setting<String> OIDC_CLIENT_ID =
             new Setting<>("oidc-client-id", SettingType.line("ID"), "none", "the cluster's client ID at the provider");
     static final Setting<String> OIDC_CLIENT_SECRET = new Setting<>(

@@ -73,8 +73,8 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
             "*.DOMAIN",
             "names such as *.preview.example.org",
             name -> Optional.of(name.toLowerCase(Locale.ROOT))
-                    .filter(lower -> lower.length() <= 239
-                            && lower.matches("\\*(\\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?){2,}")));
+                    .filter(lower ->
+                            lower.length() <= 239 && lower.matches("\\*(\\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?){2,}")));
 
     static final SettingType<String> PROGRAM =
             text("PROGRAM", "an absolute path without spaces or arguments", "/[^\\s\\p{Cntrl}]+");

@@ -63,7 +63,8 @@ public final class WebhookRoutes implements Feature {
             return;
         }
         if (!master.loop().published().leads()) {
-            BoundedBody.refuse(master.vertx(), request, 503, "Cannot accept the webhook: no master leads. Retry shortly.");
+            BoundedBody.refuse(
+                    master.vertx(), request, 503, "Cannot accept the webhook: no master leads. Retry shortly.");
             return;
         }
         var workload = context.pathParam("kind") + "/" + Objects.requireNonNullElse(context.pathParam("*"), "");
@@ -97,7 +98,8 @@ public final class WebhookRoutes implements Feature {
                 AuditLog.omit(context); // A flood must not displace the log's other lines.
             }
             Future.fromCompletionStage(share.result(), master.vertx().getOrCreateContext())
-                    .onFailure(error -> Answers.later(context, "Cannot start 'sync': the plugin did not respond. Retry shortly."))
+                    .onFailure(error ->
+                            Answers.later(context, "Cannot start 'sync': the plugin did not respond. Retry shortly."))
                     .onSuccess(response -> {
                         if (response.status() == 404) {
                             sync(context, targets.subList(1, targets.size()));

@@ -48,7 +48,8 @@ final class WebhookSecrets {
                 .toList();
     }
 
-    @SuppressWarnings("ReferenceEquality") // The map is immutable, and comparing its entries would cost as much as indexing them.
+    @SuppressWarnings(
+            "ReferenceEquality") // The map is immutable, and comparing its entries would cost as much as indexing them.
     private synchronized Map<String, List<StoredSecret>> index() {
         var current = stored.get();
         if (current != indexed) {

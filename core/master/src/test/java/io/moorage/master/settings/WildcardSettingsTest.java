@@ -66,7 +66,12 @@ class WildcardSettingsTest {
         assertThat(conflicts(Map.of("acme-wildcards", many, "acme-dns-command", "/dns")))
                 .contains("at most 20");
         var valid = new Settings(Map.of(
-                "acme-directory", "https://ca.test", "acme-wildcards", "*.A.test,*.a.test", "acme-dns-command", "/dns"));
+                "acme-directory",
+                "https://ca.test",
+                "acme-wildcards",
+                "*.A.test,*.a.test",
+                "acme-dns-command",
+                "/dns"));
         assertThat(valid.conflicts(false)).isEmpty();
         assertThat(valid.acme().orElseThrow().wildcards()).containsExactly("*.a.test");
     }

@@ -54,7 +54,8 @@ public final class SecretApi {
     public static final Operation<SecretCopy, SecretFollowers> COPY_SECRET = Operation.post(
                     "/secret-copies/{name*}", WRITE, "Copy a secret from another environment of the same application")
             .needs(LEADER)
-            .with(Parameter.text("role", "The role that receives the value. It gets a new version if the value differs."))
+            .with(Parameter.text(
+                    "role", "The role that receives the value. It gets a new version if the value differs."))
             .accepts(SecretCopy.class)
             .or(409, "The master lacks the secret's key.")
             .commits(SecretFollowers.class);
@@ -114,7 +115,9 @@ public final class SecretApi {
     public record SecretWait(String name, String role, String frameworkId, String message, int tasks) {}
 
     public record SecretValue(
-            @Field("Required unless `base64` or `derived` is given.") Optional<String> value,
+            @Field("Required unless `base64` or `derived` is given.")
+            Optional<String> value,
+
             Optional<String> base64,
             Optional<DerivedSecret> derived)
             implements Confidential {
@@ -124,9 +127,13 @@ public final class SecretApi {
     }
 
     public record DerivedSecret(
-            @Field("A secret of the same role, which is the key of an HMAC-SHA256.") String from,
+            @Field("A secret of the same role, which is the key of an HMAC-SHA256.")
+            String from,
+
             @Field("The message of that HMAC.") String label,
-            @Field("The value, in which `{}` stands for the HMAC in hexadecimal.") String template) {}
+
+            @Field("The value, in which `{}` stands for the HMAC in hexadecimal.")
+            String template) {}
 
     private SecretApi() {}
 }

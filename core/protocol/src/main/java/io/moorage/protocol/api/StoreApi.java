@@ -116,8 +116,7 @@ public final class StoreApi {
             .returns(Empty.class);
 
     private static final String CHECKPOINT_FILE = "/store/checkpoints/{directory}/{fileName}";
-    private static final Parameter OWNER =
-            Parameter.text("role", "By default, the token's only role, or else `*`.");
+    private static final Parameter OWNER = Parameter.text("role", "By default, the token's only role, or else `*`.");
     private static final Parameter SOURCE = Parameter.flag("source", "Read the directory's source instead.");
     private static final String NO_SOURCE = "The directory has no source.";
 

@@ -102,7 +102,8 @@ final class OperatorScheduler extends KindScheduler {
     }
 
     private void advance(Turn turn, String id) {
-        var before = resultsToNotify(turn, id).stream().map(OperatorHooks.Result::at).toList();
+        var before =
+                resultsToNotify(turn, id).stream().map(OperatorHooks.Result::at).toList();
         var at = state.reconciler(id).advance(turn.now(), (action, result) -> reportAction(turn, id, action, result));
         alarms.set(id, Optional.of(at).filter(time -> time.isAfter(turn.now()) && time.isBefore(Instant.MAX)));
         resultsToNotify(turn, id).reversed().stream()

@@ -39,7 +39,9 @@ record OwnerReport(OperatorState state, String id, OwnerRecord owner) {
         for (var service : state.names().of(id)) {
             for (var port : service.ports()) {
                 var name = ChildMessage.relative(service.name())
-                        + (port.equals(service.ports().getFirst()) ? "" : ":" + port.stablePorts().getFirst());
+                        + (port.equals(service.ports().getFirst())
+                                ? ""
+                                : ":" + port.stablePorts().getFirst());
                 port.addresses().forEach(address -> workload.endpoint(name, address.host() + ":" + address.port()));
             }
         }

@@ -74,8 +74,8 @@ public record LoadBalancerLabels(Map<String, String> labels) {
                 .flatMapToInt(name -> restrictedPort(name).stream())
                 .distinct()
                 .boxed()
-                .flatMap(port ->
-                        unenforceable(port).stream().map(problem -> "Port %d gets no traffic. %s".formatted(port, problem)));
+                .flatMap(port -> unenforceable(port).stream()
+                        .map(problem -> "Port %d gets no traffic. %s".formatted(port, problem)));
         return Stream.concat(closed, withoutEffect().stream()).toList();
     }
 

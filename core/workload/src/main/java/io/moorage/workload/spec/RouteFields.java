@@ -68,14 +68,16 @@ public final class RouteFields {
     public static Optional<String> violation(Requester caller, Role role, Stream<String> hosts) {
         var rules = caller.rules(role);
         // The code of an environment must not take the host names that production or another environment needs next.
-        var environment = Environment.of(role).filter(any -> caller.confined() && !caller.owns(Environment.baseOf(role)));
+        var environment =
+                Environment.of(role).filter(any -> caller.confined() && !caller.owns(Environment.baseOf(role)));
         return hosts.flatMap(host -> rules
                         .filter(own -> !own.allowsProxyHost(host))
                         .map(any -> notGranted(role, host))
                         .or(() -> environment
                                 .filter(own -> !own.isNamedIn(host))
-                                .map(own -> "Environment '%s' cannot have the host name '%.253s'. Use one with '%s' in it."
-                                        .formatted(own.id(), host, own.name())))
+                                .map(own ->
+                                        "Environment '%s' cannot have the host name '%.253s'. Use one with '%s' in it."
+                                                .formatted(own.id(), host, own.name())))
                         .stream())
                 .findFirst();
     }

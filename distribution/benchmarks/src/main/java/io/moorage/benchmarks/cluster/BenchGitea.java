@@ -37,11 +37,15 @@ public final class BenchGitea implements AutoCloseable {
         try (var script = Objects.requireNonNull(BenchGitea.class.getResourceAsStream("gitea.sh"))) {
             Files.copy(script, folder.resolve("gitea.sh"));
         }
-        var process = shell("exec bash gitea.sh \"$PROGRAM\" 127.0.0.1 %d %d loopback bench".formatted(port, freePort()))
+        var process = shell(
+                        "exec bash gitea.sh \"$PROGRAM\" 127.0.0.1 %d %d loopback bench".formatted(port, freePort()))
                 .redirectOutput(folder.resolve("gitea.log").toFile())
                 .start();
         server = Optional.of(process);
-        while (shell("curl -sf -m 5 -o /dev/null \"$URL/api/v1/version\"").start().waitFor() != 0) {
+        while (shell("curl -sf -m 5 -o /dev/null \"$URL/api/v1/version\"")
+                        .start()
+                        .waitFor()
+                != 0) {
             if (!process.isAlive()) {
                 throw FailedException.refused(
                         "Cannot start Gitea.",
@@ -71,7 +75,8 @@ public final class BenchGitea implements AutoCloseable {
 
     /** Commits the work tree, and returns the commit's ID. */
     public String commit() throws IOException, InterruptedException {
-        return run("cd clone; git add -A; git -c user.name=Bench -c user.email=bench@example.org commit -qm Edit; git rev-parse HEAD");
+        return run(
+                "cd clone; git add -A; git -c user.name=Bench -c user.email=bench@example.org commit -qm Edit; git rev-parse HEAD");
     }
 
     public void push() throws IOException, InterruptedException {

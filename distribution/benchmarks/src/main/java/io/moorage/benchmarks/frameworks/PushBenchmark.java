@@ -44,7 +44,12 @@ public record PushBenchmark(BenchCluster cluster, BenchGitea gitea, Report repor
             createRepository();
             awaitPhase(master, first, Set.of("SUCCEEDED"));
             pushes(master, page, "pushed", "A pushed line until it serves", "health: /");
-            pushes(master, page, "pushedWithoutWarmup", "The same with 'warmup: 0s'", "health: /, update: {warmup: 0s}");
+            pushes(
+                    master,
+                    page,
+                    "pushedWithoutWarmup",
+                    "The same with 'warmup: 0s'",
+                    "health: /, update: {warmup: 0s}");
         }
     }
 
@@ -52,13 +57,16 @@ public record PushBenchmark(BenchCluster cluster, BenchGitea gitea, Report repor
         cluster.moor("settings", "set", "public-url=" + cluster.endpoint().url());
         setSecret("git-token", gitea.tokenFile());
         setSecret("git-ca", gitea.certificateFile());
-        var file = Files.writeString(cluster.folder().resolve("page.yaml"), REPOSITORY.formatted(gitea.repositoryUrl()));
+        var file =
+                Files.writeString(cluster.folder().resolve("page.yaml"), REPOSITORY.formatted(gitea.repositoryUrl()));
         cluster.moor("run", file.toString());
     }
 
     private void setSecret(String name, Path file) throws IOException {
         cluster.master()
-                .put("/moorage/v1/secrets/" + name, Json.object().put("value", Files.readString(file).strip()))
+                .put(
+                        "/moorage/v1/secrets/" + name,
+                        Json.object().put("value", Files.readString(file).strip()))
                 .orFail("Cannot set the benchmark's secret.", "Run the benchmark again.");
     }
 

@@ -27,7 +27,8 @@ record RequestReport(ScaledService service, Instant now) {
                 .put("waiting", load.waiting());
         var latency = service.latency(now);
         PERCENTILES.forEach(percent -> latency.percentileMillis(percent)
-                .ifPresent(millis -> requests.withObjectProperty("latencyMillis").put("p" + percent, millis)));
+                .ifPresent(
+                        millis -> requests.withObjectProperty("latencyMillis").put("p" + percent, millis)));
         json.put("asleep", service.asleep().isPresent())
                 .put(
                         "asleepSeconds",
@@ -109,9 +110,9 @@ record RequestReport(ScaledService service, Instant now) {
                 stats.count("lastColdStartMillis") / 1e3));
         var latency = service.latency(now);
         PERCENTILES.forEach(percent -> latency.percentileMillis(percent)
-                .ifPresent(millis -> add.accept(Metric.gauge(
-                                "request_seconds", "Time until the response began, over 5 minutes.", millis / 1e3)
-                        .withLabel("quantile", Double.toString(percent / 100.0)))));
+                .ifPresent(millis -> add.accept(
+                        Metric.gauge("request_seconds", "Time until the response began, over 5 minutes.", millis / 1e3)
+                                .withLabel("quantile", Double.toString(percent / 100.0)))));
         saved().forEach((resource, hours) -> add.accept(Metric.counter(
                         "saved_hours_total", "Resource-hours of one instance during sleep; mem is in GiB.", hours)
                 .withLabel("resource", resource)));

@@ -38,12 +38,13 @@ record TrafficQuery(ServiceEngine engine, PublishedWorkloads published, Proxies 
             figures.addTimes(json);
         }
         var items = json.putArray("items");
-        select(turn, name, figures).forEach(routed -> item(routed, figures).ifPresent(item -> {
-            items.add(item);
-            if (series) {
-                figures.addSeries(item, routed.entry().id());
-            }
-        }));
+        select(turn, name, figures)
+                .forEach(routed -> item(routed, figures).ifPresent(item -> {
+                    items.add(item);
+                    if (series) {
+                        figures.addSeries(item, routed.entry().id());
+                    }
+                }));
         return Answer.json(200, json);
     }
 

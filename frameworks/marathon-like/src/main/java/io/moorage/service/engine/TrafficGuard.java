@@ -63,7 +63,8 @@ final class TrafficGuard {
                 && step.stage() == deployment.stage()
                 && !deployment.halted()
                 && app.definition().networking().ports().stream().anyMatch(TrafficGuard::hasStatuses)
-                // Sticky clients do not give both versions the same traffic: one that repeats a bad request would decide.
+                // Sticky clients do not give both versions the same traffic: one that repeats a bad request would
+                // decide.
                 && app.definition().networking().ports().stream()
                         .noneMatch(port -> port.exposure().proxy().sticky());
     }

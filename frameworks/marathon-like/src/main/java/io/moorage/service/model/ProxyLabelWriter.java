@@ -30,7 +30,9 @@ public final class ProxyLabelWriter {
             return app.labels();
         }
         var all = new TreeMap<>(app.labels());
-        app.routing().canaryPercent().ifPresent(percent -> all.put(ProxyLabelReader.CANARY_PERCENT, percent.toString()));
+        app.routing()
+                .canaryPercent()
+                .ifPresent(percent -> all.put(ProxyLabelReader.CANARY_PERCENT, percent.toString()));
         for (int i = 0; i < app.networking().ports().size(); i++) {
             add(all, i, app.networking().ports().get(i).exposure());
         }

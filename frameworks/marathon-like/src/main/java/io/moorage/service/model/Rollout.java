@@ -37,7 +37,8 @@ public record Rollout(
     private static final int SHUTDOWN_DELAY_SECONDS_MAX = 3600;
 
     static Rollout read(Optional<Cursor> strategy, Optional<ReadinessCheck> readiness, Map<String, String> labels) {
-        var margin = Optional.of(BundledFields.ERROR_MARGIN).filter(any -> "true".equals(labels.get(COMPARE_ERRORS_LABEL)));
+        var margin =
+                Optional.of(BundledFields.ERROR_MARGIN).filter(any -> "true".equals(labels.get(COMPARE_ERRORS_LABEL)));
         return strategy.map(given -> read(given, readiness, margin))
                 .orElseGet(() -> new Rollout(readiness, 0, false, 0, false, 0, 0, 0, 0, margin));
     }

@@ -41,8 +41,8 @@ public record TrafficMetrics(Traffic traffic) {
         return Stream.of(
                 Metric.counter("requests_total", "Requests and connections at the proxies.", (double)
                         release.total.requests()),
-                Metric.counter(
-                        "request_errors_total", "Those that failed on the server's side.", (double) release.total.errors()),
+                Metric.counter("request_errors_total", "Those that failed on the server's side.", (double)
+                        release.total.errors()),
                 Metric.histogram(
                         "request_duration_seconds",
                         "Time until the response began.",

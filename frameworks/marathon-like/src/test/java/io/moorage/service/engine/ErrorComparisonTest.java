@@ -67,7 +67,8 @@ class ErrorComparisonTest {
         "2,0.5,0.1,0,300", "10,0.5,0.1,0,60", "100,0.5,0.1,0,10", "10,0.5,0.1,0.01,150",
         "50,0.1,0.1,0,45", "50,0.5,0.05,0,30", "1,0.5,1,0,60", "50,0.5,0.8,0.2,10"
     })
-    void shouldFindAWorseVersionIn99OfAHundredUpdates(int perSecond, double share, double added, double old, int seconds) {
+    void shouldFindAWorseVersionIn99OfAHundredUpdates(
+            int perSecond, double share, double added, double old, int seconds) {
         var load = new Load(perSecond, any -> share, any -> added, any -> old);
 
         assertThat(load.blamed(RUNS, seconds)).isGreaterThanOrEqualTo(990);

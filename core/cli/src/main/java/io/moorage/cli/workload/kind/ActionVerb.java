@@ -6,19 +6,19 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
-import io.moorage.cli.tasks.client.ExecSession;
-import io.moorage.cli.text.TerminalText;
-import java.util.Map;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.tasks.client.ExecSession;
+import io.moorage.cli.text.TerminalText;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,7 +41,11 @@ public final class ActionVerb extends AskingVerb {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION")
     private Optional<String> action = Optional.empty();
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "followed by any --PARAMETER VALUE, and after '--' by a session's arguments")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "followed by any --PARAMETER VALUE, and after '--' by a session's arguments")
     private Optional<String> id = Optional.empty();
 
     @Option(names = "--yes", description = "accept the action's consequence")
