@@ -47,7 +47,7 @@ class PostgresRestoreTest {
             team.output("moor run deploy --source shop");
             sql("shop/db", "create table orders (id int); insert into orders values (1)");
             team.output("moor postgres backup shop/db");
-            assertThat(team.output("moor describe postgres:shop/db")).contains("0h 0m ago");
+            assertThat(team.output("moor describe postgres:shop/db")).containsPattern("last backup .* ago");
 
             restoreToASecond();
             refuseWhatIsOutOfReach();
@@ -71,10 +71,10 @@ class PostgresRestoreTest {
             write("db.yaml", "shop/db", "backups: {keep: 1s}");
             team.output("sed -i s/instances:.1/instances:\\ 3/ db.yaml; moor run db.yaml");
             team.output("moor postgres backup shop/db");
-            var first = team.await("moor describe postgres:shop/db | grep -o 'back to .*Z'", "back to ");
+            var first = team.output("date -u +%FT%TZ");
             sql("shop/db", "create table orders (id int); insert into orders values (1)");
             team.output("moor postgres backup shop/db; moor postgres backup shop/db");
-            assertThat(team.output("! moor postgres restore shop/db --as shop/x --time " + first.substring(8).strip()))
+            assertThat(team.output("! moor postgres restore shop/db --as shop/x --time " + first.strip()))
                     .contains("backups reach from");
             sql("shop/db", "insert into orders values (2)");
             var primary = team.output("moor describe postgres:shop/db | grep '^ *m[0-9] .* primary'");

@@ -180,12 +180,8 @@ public final class Backups {
         return Optional.of(definition);
     }
 
-    /** Returns the age of the last backup, for {@code moor describe} and the console. */
-    static String summary(State state, Instant now) {
-        if (state.ends().isEmpty()) {
-            return "none";
-        }
-        var age = Duration.between(state.ends().getLast(), now).abs();
-        return "%dh %dm ago; a restore reaches back to %s".formatted(age.toHours(), age.toMinutesPart(), state.ends().getFirst());
+    /** Returns the time of the last backup, which {@code moor describe} shows as an age. */
+    static String summary(State state) {
+        return state.ends().isEmpty() ? "none" : "%s; the oldest is from %s".formatted(state.ends().getLast(), state.ends().getFirst());
     }
 }

@@ -41,7 +41,7 @@ final class PostgresHooks implements OperatorHooks {
     public void addDetails(StoredWorkload workload, Workload report) {
         var status = status(workload);
         if (status.version() > 0) {
-            report.detail("version", "PostgreSQL " + status.version()).detail("last backup", Backups.summary(status.backups(), workload.now()));
+            report.detail("version", "PostgreSQL " + status.version()).detail("last backup", Backups.summary(status.backups()));
         }
         report.table(
                 List.of("MEMBER", "HOST", "ROLE", "LAG"),
@@ -62,7 +62,7 @@ final class PostgresHooks implements OperatorHooks {
     @Override
     public Optional<Page> page(StoredWorkload workload) {
         var status = status(workload);
-        var page = new Page(Content.of("PostgreSQL").detail("Last backup: " + Backups.summary(status.backups(), workload.now())))
+        var page = new Page(Content.of("PostgreSQL").detail("Last backup: " + Backups.summary(status.backups())))
                 .status(workload.state().name().toLowerCase(Locale.ROOT))
                 .scalable("A database has 1, 3 or 5 members.")
                 .removal("Remove", "The database stops. Its volumes, backups and secrets are kept.");

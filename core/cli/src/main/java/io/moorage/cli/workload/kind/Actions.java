@@ -60,6 +60,10 @@ public record Actions(KindClient kind, String id) {
         }
         var output = run.path("output");
         if (output.has("id") && output.has("submission") && !options.detach()) {
+            if (!kind.name().equals(Release.KIND)) {
+                ReportFollower.awaitReady(verb, kind, output.get("id").asText(), options.timeout());
+                return run;
+            }
             var release = new ReleaseFollower(
                             verb,
                             kind,
