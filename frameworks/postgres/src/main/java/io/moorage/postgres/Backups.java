@@ -137,12 +137,14 @@ public final class Backups {
      */
     private static String restore(Postgres postgres, Context context) {
         var role = context.role().value();
-        postgres.restore().ifPresent(restore -> context.call(
+        var shared = postgres.restore().flatMap(restore -> context.call(
                 "POST",
                 IoCall.CallApi.PATH + "store/checkpoints/" + directory(context.id()),
                 Map.of("role", role),
                 JsonText.object().put("name", directory(restore.from())).put("role", role),
                 Duration.ofSeconds(30)));
+        // Without backups in this role, an environment may still have been given a source.
+        shared.filter(outcome -> !outcome.succeeded() && outcome.exitCode() != 404).ifPresent(failed -> context.note(failed.error()));
         return Members.of(context).reports().stream()
                 .flatMap(report -> status(context, report.instance(), "").stream())
                 .map(status -> status.path("restoreError").asText())
