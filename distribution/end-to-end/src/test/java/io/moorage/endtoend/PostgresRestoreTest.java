@@ -174,7 +174,9 @@ class PostgresRestoreTest {
     }
 
     private static String psql(String id, String statement) {
-        return "moor postgres psql %s -- -qAt -v ON_ERROR_STOP=1 -c '%s'".formatted(id, statement);
+        return """
+                task=$(moor describe postgres:%s --output json | jq -r '.status.members[] | select(.role == "primary").task')
+                moor exec "$task" -- sh member.sh sql -d app -qAt -c '%s'""".formatted(id, statement);
     }
 
     private String sql(String id, String statement) {
