@@ -147,6 +147,7 @@ class PostgresTest {
         awaitMembers(3);
 
         assertThat(members.config.at("/postgresql/parameters/max_connections").asInt()).isEqualTo(200);
+        assertThat(members.orders).filteredOn(order -> order.startsWith("switchover")).hasSize(1);
     }
 
     @Test

@@ -92,6 +92,7 @@ final class SimulatedPatroni {
                 .put("name", names.getOrDefault(index, ""))
                 .put("systemId", data.getOrDefault(index, ""))
                 .put("version", 15)
+                .put("steady", working().contains(index))
                 .put("idle", stalled.contains(index));
         if (names.containsKey(index)) {
             voters.forEach((voter, name) -> report.withObjectProperty("voters").put(voter.toString(), name));

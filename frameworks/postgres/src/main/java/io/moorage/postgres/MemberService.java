@@ -67,7 +67,8 @@ final class MemberService {
                 .put("command", "grep -q '\"running\": true' \"$MESOS_SANDBOX/report.json\"")
                 .put("failures", 0)
                 .put("startTimeout", "1d");
-        service.putObject("update").put("timeout", "7d").put("failures", 0).put("warmup", "0s").put("healthyFor", "0s");
+        // With 'keep', the service asks about all stops at once, so that the primary can be the last.
+        service.putObject("update").put("keep", "0%").put("timeout", "7d").put("failures", 0).put("warmup", "0s").put("healthyFor", "0s");
         var path = postgres.image().isPresent() ? "/moorage-data" : "data";
         service.putObject("volumes")
                 .putObject(path)

@@ -13,15 +13,29 @@ import java.util.stream.IntStream;
 record Members(List<ChildInstance> instances, List<Report> reports) {
     private static final long MIB = 1 << 20;
 
+    /** The greatest age of the reports on which a planned stop rests. */
+    private static final Duration RECENT = Duration.ofSeconds(3);
+
     /** A member is silent while it runs another command, and after a failover of the master. */
     private static final Duration STARTING_MAX = Duration.ofSeconds(30);
 
-    static Members of(Context context) {
+    static Members of(Status status, Context context) {
         var instances = context.children().stream()
                 .filter(child -> child.id().equals(MemberService.id(context)))
                 .flatMap(child -> child.instances().stream())
                 .toList();
-        return new Members(instances, instances.stream().flatMap(one -> Report.of(one, context).stream()).toList());
+        var slow = read(instances, false, context);
+        boolean calm = status.switchover().isEmpty()
+                && slow.primary().isPresent()
+                && (status.members().size() == 1 || slow.sync().isPresent())
+                && status.members().stream().noneMatch(member -> member.is(Status.Member.STARTING))
+                && instances.stream().allMatch(one -> one.stop().isEmpty())
+                && slow.reports().stream().allMatch(report -> report.json().path("steady").asBoolean() && report.age().compareTo(Report.EVERY.plus(RECENT)) < 0);
+        return calm ? slow : read(instances, true, context);
+    }
+
+    private static Members read(List<ChildInstance> instances, boolean often, Context context) {
+        return new Members(instances, instances.stream().flatMap(one -> Report.of(one, often, context).stream()).toList());
     }
 
     Optional<Report> report(int index) {
@@ -55,15 +69,17 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
     /** Returns whether the member is the primary or follows it, and is not being stopped. */
     boolean works(int index) {
         return report(index)
+                .filter(report -> report.age().compareTo(RECENT) < 0)
                 .filter(report -> report.instance().ready() && (streams(report) || primary().equals(Optional.of(report))))
                 .isPresent();
     }
 
     /** Returns how many members must run. One that still votes in etcd cannot go, whatever the definition says. */
     int count(Postgres postgres, Status status) {
+        var stored = reports.stream().filter(any -> status.systemId().isEmpty()).flatMapToInt(Report::voters);
         var voters = primary()
                 .map(Report::voters)
-                .orElseGet(() -> IntStream.concat(reports.stream().flatMapToInt(Report::voters), IntStream.of(status.members().size() - 1)));
+                .orElseGet(() -> IntStream.concat(stored, IntStream.of(status.members().size() - 1)));
         return Math.max(postgres.instances(), voters.max().orElse(0) + 1);
     }
 
@@ -90,7 +106,7 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
         } else if (sync().equals(Optional.of(report))) {
             return Optional.of(Status.Member.SYNC);
         }
-        boolean readable = primary().isEmpty() && report.json().path("running").asBoolean();
+        boolean readable = primary().isEmpty() && report.json().path("running").asBoolean() && !report.json().path("leader").asText().equals(report.name());
         return Optional.of(streams(report) || readable ? Status.Member.REPLICA : Status.Member.STARTING);
     }
 

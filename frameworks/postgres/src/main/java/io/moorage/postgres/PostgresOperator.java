@@ -43,7 +43,7 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
     @Override
     protected Status reconcile(Postgres postgres, Status status, Context context) {
         requireSameVersion(postgres, status, context);
-        var members = Members.of(context);
+        var members = Members.of(status, context);
         var primary = members.primary();
         var systemId = primary.map(Report::systemId).orElse(status.systemId());
         boolean switchesUser = status.switchesUser()
@@ -66,7 +66,9 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
                 membership.shrink(current);
             }
             described.forEach(membership::rebuild);
-            if (switchover.isPresent() || current.instance().stop().isPresent() || current.index() >= postgres.instances()) {
+            boolean complete = IntStream.range(0, count).allMatch(members::works);
+            var stop = current.instance().stop().filter(planned -> complete || planned.reason() != ChildInstance.Reason.UPDATE);
+            if (switchover.isPresent() || stop.isPresent() || current.index() >= postgres.instances()) {
                 membership.switchOver(current);
             }
         });
@@ -95,7 +97,7 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
     /** One member stops at a time, and the primary only as a standby. A member that does not work may stop to be repaired. */
     @Override
     protected List<ChildInstance> allowStops(List<ChildInstance> waiting, Status status, Context context) {
-        var members = Members.of(context);
+        var members = Members.of(status, context);
         int count = status.members().size();
         boolean writable = members.sync().isPresent();
         var harmless = waiting.stream()

@@ -7,20 +7,25 @@ import io.moorage.workload.child.ChildInstance;
 import io.moorage.workload.operator.Context;
 import io.moorage.workload.operator.Outcome;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What a member's member.py has recently reported. Only a primary has a timeline, and knows the standbys. */
-record Report(int index, ChildInstance instance, JsonNode json) {
-    private static final Duration LIFETIME = Duration.ofSeconds(10);
+record Report(int index, ChildInstance instance, JsonNode json, Duration age) {
+    static final Duration EVERY = Duration.ofSeconds(5);
 
-    static Optional<Report> of(ChildInstance instance, Context context) {
-        return instance.index()
+    /** Returns the newest report. They come each second while something changes, and else cost little. */
+    static Optional<Report> of(ChildInstance instance, boolean often, Context context) {
+        return Stream.of(EVERY, Duration.ofSeconds(1))
+                .limit(often ? 2 : 1)
                 .filter(any -> instance.state() == TaskState.TASK_RUNNING)
-                .flatMap(index -> context.probe(instance, Duration.ofSeconds(1), MemberService.command("member.sh", "report"))
-                        .filter(outcome -> outcome.succeeded() && outcome.at().plus(LIFETIME).isAfter(context.now()))
-                        .map(Outcome::json)
-                        .map(json -> new Report(index, instance, json)));
+                .flatMap(every -> context.probe(instance, every, MemberService.command("member.sh", "report")).stream())
+                .max(Comparator.comparing(Outcome::at))
+                .filter(outcome -> outcome.succeeded() && outcome.at().plus(EVERY.multipliedBy(3)).isAfter(context.now()))
+                .flatMap(outcome -> instance.index()
+                        .map(index -> new Report(index, instance, outcome.json(), Duration.between(outcome.at(), context.now()))));
     }
 
     /** Sends an order again and again, for as long as each call of the operator does this. */
