@@ -83,7 +83,7 @@ class PostgresTest {
     }
 
     private void until(BooleanSupplier condition) {
-        var end = cluster.now().plus(Duration.ofMinutes(20));
+        var end = cluster.now().plus(Duration.ofMinutes(11));
         while (!condition.getAsBoolean()) {
             assertThat(cluster.now()).as(() -> members.orders + " " + report()).isBefore(end);
             cluster.advance(Duration.ofSeconds(1));

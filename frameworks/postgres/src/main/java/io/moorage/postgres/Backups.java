@@ -95,10 +95,11 @@ public final class Backups {
     }
 
     /** @param founding whether there has never been a primary */
-    static State advance(Postgres postgres, Context context, State state, Optional<ChildInstance> primary, boolean founding) {
+    static State advance(Postgres postgres, Context context, State state, Members members, boolean founding) {
+        var primary = members.primary().map(Report::instance);
         if (primary.isEmpty()) {
             context.report(BACKUP, Action.Result.failed("There is no primary now."));
-            return new State(state.ends(), "", state.alert(), founding ? restore(postgres, context) : "");
+            return new State(state.ends(), "", state.alert(), founding ? restore(postgres, members, context) : "");
         }
         var request = context.requested(BACKUP).map(any -> state.request().isEmpty() ? context.now().toString() : state.request()).orElse("");
         var found = status(context, primary.get(), request);
@@ -135,7 +136,7 @@ public final class Backups {
      * Lets the members read the source, and returns why they cannot restore it. The source is in this role even if the submitter owns
      * others, because a preview's definition is written by whoever opened the pull request.
      */
-    private static String restore(Postgres postgres, Context context) {
+    private static String restore(Postgres postgres, Members members, Context context) {
         var role = context.role().value();
         var shared = postgres.restore().flatMap(restore -> context.call(
                 "POST",
@@ -145,7 +146,7 @@ public final class Backups {
                 Duration.ofSeconds(30)));
         // Without backups in this role, an environment may still have been given a source.
         shared.filter(outcome -> !outcome.succeeded() && outcome.exitCode() != 404).ifPresent(failed -> context.note(failed.error()));
-        return Members.of(context).reports().stream()
+        return members.reports().stream()
                 .flatMap(report -> status(context, report.instance(), "").stream())
                 .map(status -> status.path("restoreError").asText())
                 .filter(error -> !error.isEmpty())

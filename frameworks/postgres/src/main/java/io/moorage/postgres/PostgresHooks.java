@@ -11,6 +11,7 @@ import io.moorage.workload.page.PageTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What {@code moor describe}, the console and alerts show of a database. */
 final class PostgresHooks implements OperatorHooks {
@@ -24,12 +25,11 @@ final class PostgresHooks implements OperatorHooks {
 
     @Override
     public void addToReport(StoredWorkload workload, Workload report) {
-        status(workload).faults().forEach(report::fault);
-        backupAlert(workload).ifPresent(report::alert);
+        alerts(status(workload)).forEach(report::alert);
     }
 
-    private static Optional<String> backupAlert(StoredWorkload workload) {
-        return Optional.of(status(workload).backups().alert()).filter(text -> !text.isEmpty());
+    private static Stream<String> alerts(Status status) {
+        return Stream.concat(status.faults().stream(), Stream.of(status.backups().alert())).filter(text -> !text.isEmpty());
     }
 
     @Override
@@ -49,17 +49,6 @@ final class PostgresHooks implements OperatorHooks {
     }
 
     @Override
-    public List<Result> results(StoredWorkload workload) {
-        return status(workload).events().stream()
-                .map(event -> new Result(
-                        event.at(),
-                        event.fault() ? "has a fault: " + event.text() : event.text(),
-                        Optional.of(event.text()).filter(any -> event.fault()),
-                        Optional.empty()))
-                .toList();
-    }
-
-    @Override
     public Optional<Page> page(StoredWorkload workload) {
         var status = status(workload);
         var page = new Page(Content.of("PostgreSQL").detail("Last backup: " + Backups.summary(status.backups())))
@@ -69,8 +58,7 @@ final class PostgresHooks implements OperatorHooks {
         if (!workload.message().isEmpty()) {
             page.reason(workload.message());
         }
-        status.faults().forEach(page::notice);
-        backupAlert(workload).ifPresent(page::notice);
+        alerts(status).forEach(page::notice);
         page.tab("members", "Members")
                 .table(new PageTable<>("Members", status::members, member -> "m" + member.index())
                         .column("Member", member -> Content.of("m" + member.index()).detail(member.host()))

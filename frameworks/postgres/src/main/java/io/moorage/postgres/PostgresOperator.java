@@ -23,7 +23,6 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
     private static final String SWITCHOVER = "switchover";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final long LAG_ALERT_BYTES = 256L << 20;
-    private static final int EVENTS_MAX = 10;
 
     public PostgresOperator() {
         super(KIND, Postgres.class, Status.FIRST);
@@ -73,20 +72,17 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
             }
         });
 
-        var instance = primary.map(Report::instance);
         // No application may log in to a new database before its commits are replicated.
-        var open = instance.filter(any -> Credentials.ready(status.credentials()) || (configured && (count == 1 || members.sync().isPresent())));
+        var open = primary.map(Report::instance).filter(any -> Credentials.ready(status.credentials()) || (configured && (count == 1 || members.sync().isPresent())));
         var credentials = Credentials.advance(context, status.credentials(), open, postgres.instances());
-        var backups = Backups.advance(postgres, context, status.backups(), instance, systemId.isEmpty());
-        var faults = faults(described, systemId, context).toList();
+        var backups = Backups.advance(postgres, context, status.backups(), members, systemId.isEmpty());
         var next = new Status(
                 systemId,
                 primary.map(report -> report.json().path("version").asInt()).orElse(status.version()),
                 switchesUser,
                 described,
                 switchover,
-                faults,
-                events(status, described, faults, context),
+                systemId.isEmpty() ? List.of() : faults(described, context),
                 credentials,
                 backups);
         setState(next, members, configured && count == postgres.instances(), context);
@@ -162,34 +158,19 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
         return running;
     }
 
-    /** The texts stay the same while a fault lasts, so that each is alerted once. */
-    private static Stream<String> faults(List<Status.Member> described, String systemId, Context context) {
-        var faults = Stream.<String>builder();
-        if (!systemId.isEmpty() && described.stream().allMatch(member -> member.is(Status.Member.LOST) || isBroken(member, context) || member.is(Status.Member.REPLICA))
-                && described.stream().anyMatch(member -> isBroken(member, context))) {
+    private static List<String> faults(List<Status.Member> described, Context context) {
+        var faults = new ArrayList<String>();
+        if (described.stream().allMatch(member -> !member.is(Status.Member.PRIMARY) && context.now().isAfter(member.since().plus(PATIENCE)))) {
             faults.add("There is no primary. It needs most members, among them the last primary or its synchronous standby.");
         }
         for (var member : described) {
-            if (member.is(Status.Member.LOST) && !systemId.isEmpty()) {
+            if (member.is(Status.Member.LOST)) {
                 faults.add("Member %d is lost.".formatted(member.index()));
             } else if (member.lagBytes() > LAG_ALERT_BYTES) {
                 faults.add("Member %d is more than %d MiB behind.".formatted(member.index(), LAG_ALERT_BYTES >> 20));
             }
         }
-        return faults.build();
-    }
-
-    private static List<Status.Event> events(Status status, List<Status.Member> described, List<String> faults, Context context) {
-        var events = new ArrayList<>(status.events());
-        described.stream()
-                .filter(member -> member.is(Status.Member.PRIMARY))
-                .map(member -> "has member %d as its primary".formatted(member.index()))
-                .filter(text -> status.events().stream().filter(old -> !old.fault()).limit(1).noneMatch(old -> old.text().equals(text)))
-                .forEach(text -> events.addFirst(new Status.Event(context.now(), text, false)));
-        faults.stream()
-                .filter(fault -> !status.faults().contains(fault))
-                .forEach(fault -> events.addFirst(new Status.Event(context.now(), fault, true)));
-        return events.stream().limit(EVENTS_MAX).toList();
+        return faults;
     }
 
     private static void setState(Status status, Members members, boolean settled, Context context) {

@@ -10,8 +10,6 @@ import java.util.Optional;
  * @param systemId PostgreSQL's identifier of the data; empty until there has been a primary
  * @param switchesUser whether the members would run as root, which PostgreSQL refuses
  * @param members by index. They outnumber {@code instances} until the others have left etcd.
- * @param faults those that have been alerted and still last
- * @param events the newest first
  */
 public record Status(
         String systemId,
@@ -20,11 +18,10 @@ public record Status(
         List<Member> members,
         Optional<Switchover> switchover,
         List<String> faults,
-        List<Event> events,
         Credentials.State credentials,
         Backups.State backups) {
     static final Status FIRST = new Status(
-            "", 0, false, List.of(), Optional.empty(), List.of(), List.of(), Credentials.State.FIRST, Backups.State.FIRST);
+            "", 0, false, List.of(), Optional.empty(), List.of(), Credentials.State.FIRST, Backups.State.FIRST);
 
     /**
      * One member.
@@ -47,7 +44,4 @@ public record Status(
 
     /** A switchover that a user has requested, away from the member with this index. */
     public record Switchover(int from, Instant deadline) {}
-
-    /** A change of the primary, or a new fault. */
-    public record Event(Instant at, String text, boolean fault) {}
 }
