@@ -43,15 +43,15 @@ class PostgresTest {
     void start(SimulatedCluster injected) {
         cluster = injected;
         members = new SimulatedPatroni(cluster);
-        cluster.setSecret(Role.DEFAULT, "postgres/shop/db/seed", "seed");
         cluster.onApiCall(request -> {
             if (request.path().endsWith("/recover")) {
                 recoveries.add(request.path());
             }
             return Optional.of(Answer.json(200, JsonText.object().put("status", "unreachable")));
         });
-        Stream.of("d", "e").forEach(cluster::addAgent);
+        Stream.of("a", "b", "c", "d").forEach(cluster::addAgent);
         cluster.settle();
+        cluster.setSecret(Role.DEFAULT, "postgres/shop/db/seed", "seed");
     }
 
     private SimulatedResponse submit(String fields) {
