@@ -69,9 +69,12 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
     /** Returns whether the member is the primary or follows it, and is not being stopped. */
     boolean works(int index) {
         return report(index)
-                .filter(report -> report.age().compareTo(RECENT) < 0)
                 .filter(report -> report.instance().ready() && (streams(report) || primary().equals(Optional.of(report))))
                 .isPresent();
+    }
+
+    boolean isRecent() {
+        return reports.stream().allMatch(report -> report.age().compareTo(RECENT) < 0);
     }
 
     /** Returns how many members must run. One that still votes in etcd cannot go, whatever the definition says. */

@@ -102,7 +102,7 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
                         || one.index().orElse(count) >= count
                         || (!writable && isBroken(status.members().get(one.index().orElseThrow()), context)))
                 .toList();
-        return !harmless.isEmpty() || !writable || status.switchover().isPresent()
+        return !harmless.isEmpty() || !writable || !members.isRecent() || status.switchover().isPresent()
                 ? harmless
                 : waiting.stream()
                         .filter(one -> !one.equals(members.primary().orElseThrow().instance()))

@@ -65,7 +65,7 @@ record Report(int index, ChildInstance instance, JsonNode json, Duration age) {
         } else if (!systemId.isEmpty() && !systemId().isEmpty() && !systemId().equals(systemId)) {
             problem = "Its volume has another database. If you do not need that, use 'moor volume recover --empty --force'.";
         } else if (!systemId.isEmpty() && json.path("root").asBoolean()) {
-            problem = "Its agent runs tasks as root, unlike the others. Exclude it with 'constraints'.";
+            problem = "It would run as root, unlike the members before it. Exclude its agent with 'constraints', or give the image a USER.";
         }
         var sentence = "Member %d on %s cannot run. %.500s".formatted(index, instance.host(), problem);
         return problem.isEmpty() ? Optional.empty() : Optional.of(sentence);

@@ -1,5 +1,5 @@
 """Keeps one member's etcd and Patroni running, also without a master. It writes report.json, and follows the operator's orders."""
-import base64, contextlib, glob, hmac, http.client, json, os, secrets, shlex, shutil, signal, ssl, subprocess, sys, tempfile, time
+import base64, contextlib, fcntl, glob, hmac, http.client, json, os, re, secrets, shlex, shutil, signal, ssl, subprocess, sys, tempfile, time
 
 ENV = os.environ
 SANDBOX, VOLUME = os.getcwd(), os.path.realpath(ENV["VOLUME"])
@@ -8,7 +8,7 @@ PGDATA, CLUSTER = VOLUME + "/postgres", VOLUME + "/cluster"
 MEMBERSHIP, KEYS = CLUSTER + "/membership.json", "/moorage/postgres/"
 CONTAINER = ENV["VOLUME"].startswith("/")
 HOST = "127.0.0.1" if CONTAINER else ENV["MOORAGE_HOST_IP"]
-ERRORS = (OSError, ValueError, http.client.HTTPException)
+ERRORS = (OSError, KeyError, ValueError, http.client.HTTPException)
 
 
 def read(path):
@@ -43,7 +43,7 @@ def encode(text):
 def programs(version):
     """Returns the major version and the directory of PostgreSQL's programs: these of a version, or else the newest."""
     found = glob.glob("/usr/lib/postgresql/*/bin/postgres") + glob.glob("/usr/pgsql-*/bin/postgres") + [shutil.which("postgres")]
-    major = lambda path: int(subprocess.check_output([path, "-V"], text=True).split()[2].split(".")[0])
+    major = lambda path: int(re.search(r"\d+", subprocess.check_output([path, "-V"], text=True))[0])
     installed = [(major(path), os.path.dirname(os.path.realpath(path))) for path in found if path]
     return max((one for one in installed if version in (0, one[0])), default=(version, ""))
 
@@ -93,7 +93,7 @@ class Server:
             raise
         if response.status != 200:
             raise ValueError(f"{path}: {text}")
-        return json.loads(text)
+        return json.loads(text) if text.startswith("{") else text
 
     def member(self, verb, **body):
         return self.call("/v3/cluster/member/" + verb, body)
@@ -128,7 +128,8 @@ class Member:
                 # The member has no role while its etcd has no majority. One slow response must not take the primary's name.
                 report = {} if isinstance(error, TimeoutError) and time.monotonic() < answered + 5 else report
             if report:
-                write("report.json", json.dumps({"problem": self.problem, **report}))
+                with contextlib.suppress(OSError):  # A full sandbox must not stop the database.
+                    write("report.json", json.dumps({"problem": self.problem, **report}))
             order = read("run/order")
             if order:
                 recent = time.time() - os.stat("run/order").st_mtime < 10
@@ -272,7 +273,7 @@ class Member:
         elif order == "switchover":
             self.etcd.call("/v3/kv/put", dict(key=encode(KEYS + "failover"), value=encode(json.dumps(dict(leader=self.own["name"], member=candidate)))))
         elif order == "clone":
-            self.patroni.call("/reinitialize", dict(force=True))
+            self.patroni.call("/reinitialize", {})
 
     def join(self, name, primary, version):
         """Empties the member, and puts it in its predecessor's place. As a learner, it cannot endanger etcd's majority."""
@@ -304,6 +305,7 @@ def main():
     # A sandbox's path is too long for a socket, and its files can be downloaded.
     with tempfile.TemporaryDirectory(prefix="moorage-postgres-", dir="/tmp") as run:
         os.symlink(run, "run")
+        fcntl.flock(os.open(run, os.O_RDONLY), fcntl.LOCK_EX)  # systemd-tmpfiles then deletes nothing in it.
         while True:
             member = Member(run)
             try:
