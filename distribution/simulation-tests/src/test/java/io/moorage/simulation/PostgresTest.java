@@ -209,6 +209,16 @@ class PostgresTest {
     }
 
     @Test
+    void shouldLeadPsqlToThePrimary() {
+        create(1);
+
+        cluster.post(DB + "?action=psql", "");
+        pass(Duration.ofSeconds(5));
+
+        assertThat(cluster.get(DB + "?view=actions").json().at("/runs/0/output/sessionTask").asText()).isEqualTo(tasks().getFirst());
+    }
+
+    @Test
     void shouldCloneAMemberThatCannotCatchUp() {
         create(3);
 

@@ -91,7 +91,8 @@ final class HistoryRecords {
                     text(json, "finishedAt").map(Instant::parse),
                     new Action.Result(
                             Action.State.valueOf(json.path("state").asText()),
-                            json.path("message").asText()));
+                            json.path("message").asText(),
+                            json.optional("output")));
         }
 
         ObjectNode toJson() {
@@ -104,13 +105,18 @@ final class HistoryRecords {
                     .put("startedAt", startedAt.toString());
             finishedAt.ifPresent(at -> json.put("finishedAt", at.toString()));
             author.ifPresent(name -> json.put("author", name));
+            result.output().ifPresent(output -> json.set("output", output));
             return json;
         }
 
+        /** A run that ends after its request keeps a short output, which its client cannot get in another way. */
         Run with(Action.Result next, Instant now) {
             var message = next.message().substring(0, Math.min(next.message().length(), MESSAGE_LENGTH_MAX));
             var end = Optional.of(now).filter(any -> next.state() != Action.State.RUNNING);
-            return new Run(number, action, role, author, startedAt, end, new Action.Result(next.state(), message));
+            var output = next.output()
+                    .filter(json -> running() && end.isPresent() && json.toString().length() <= MESSAGE_LENGTH_MAX);
+            return new Run(
+                    number, action, role, author, startedAt, end, new Action.Result(next.state(), message, output));
         }
 
         boolean running() {
