@@ -150,7 +150,9 @@ class PostgresRestoreTest {
         team.await("""
                 moor exec shop/db/member -- sh -c '. ./member.sh; touch -c -d -5min $PGDATA/pg_wal/archive_status/*.ready'
                 moor describe postgres:shop/db""", "The archive has stalled", "checkpoint-quota");
-        cluster.operator().await("moor doctor || true", "The archive has stalled");
+        team.await(
+                "curl -s -H \"Authorization: Bearer $MOOR_TOKEN\" $MOOR_MASTER/moorage/v1/lists/problems",
+                "The archive has stalled");
 
         cluster.operator().output("moor settings set checkpoint-quota=10GiB");
 
