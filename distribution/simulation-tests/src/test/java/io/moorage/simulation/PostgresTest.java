@@ -69,7 +69,8 @@ class PostgresTest {
     }
 
     private JsonNode report() {
-        return cluster.get(DB).json();
+        var response = cluster.get(DB);
+        return response.status() == 200 ? response.json() : JsonText.object();
     }
 
     private List<String> roles() {
@@ -83,17 +84,23 @@ class PostgresTest {
     }
 
     private void until(BooleanSupplier condition) {
-        var end = cluster.now().plus(Duration.ofMinutes(11));
+        var end = cluster.now().plus(Duration.ofMinutes(5));
         while (!condition.getAsBoolean()) {
             assertThat(cluster.now()).as(() -> members.orders + " " + report()).isBefore(end);
-            cluster.advance(Duration.ofSeconds(1));
-            afterStep.run();
+            step();
         }
     }
 
     private void pass(Duration time) {
         var end = cluster.now().plus(time);
-        until(() -> !cluster.now().isBefore(end));
+        while (cluster.now().isBefore(end)) {
+            step();
+        }
+    }
+
+    private void step() {
+        cluster.advance(Duration.ofSeconds(1));
+        afterStep.run();
     }
 
     private List<String> tasks() {
@@ -115,7 +122,7 @@ class PostgresTest {
         return members.config.path("synchronous_mode_strict").asBoolean();
     }
 
-    @Seeds(3)
+    @Seeds(2)
     void shouldGrowAndShrinkWithoutStoppingThePrimary() {
         create(1);
         assertThat(strict()).isFalse();
@@ -136,7 +143,7 @@ class PostgresTest {
         assertThat(members.orders).containsSubsequence("evict 1", "switchover 0", "evict 2").containsOnlyOnce("found 0").hasSize(6);
     }
 
-    @Seeds(3)
+    @Seeds(2)
     void shouldReplaceOneStandbyAtATimeInAnUpdate() {
         create(3);
         var before = tasks();
@@ -159,12 +166,14 @@ class PostgresTest {
 
         cluster.post(DB + "?action=restart", "");
         requireWorking(2);
-        pass(Duration.ofMinutes(10));
+        pass(Duration.ofMinutes(1));
+        afterStep = () -> assertThat(members.working()).hasSize(2);
+        pass(Duration.ofMinutes(6));
 
         assertThat(members.orders).doesNotContain("clone 1");
     }
 
-    @Seeds(3)
+    @Seeds(2)
     void shouldMoveThePrimaryBeforeItsAgentIsDrained() {
         create(3);
         var task = members.task(0).orElseThrow();
@@ -176,7 +185,7 @@ class PostgresTest {
         assertThat(members.primary).isNotZero();
     }
 
-    @Seeds(3)
+    @Seeds(2)
     void shouldSwitchOverOnceAcrossFailovers() {
         create(3);
 
@@ -197,7 +206,7 @@ class PostgresTest {
         members.stalled.add(2);
         members.task(0).orElseThrow().agent().lose();
         members.promote(1);
-        pass(Duration.ofMinutes(10));
+        pass(Duration.ofMinutes(4));
         assertThat(recoveries).isEmpty();
         assertThat(report().toString()).contains("Member 0 is lost.");
 

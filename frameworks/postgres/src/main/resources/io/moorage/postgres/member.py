@@ -8,6 +8,8 @@ PGDATA, CLUSTER = VOLUME + "/postgres", VOLUME + "/cluster"
 MEMBERSHIP, KEYS = CLUSTER + "/membership.json", "/moorage/postgres/"
 CONTAINER = ENV["VOLUME"].startswith("/")
 HOST = "127.0.0.1" if CONTAINER else ENV["MOORAGE_HOST_IP"]
+if CONTAINER:  # The variables have the host's ports.
+    ENV.update(PORT="5432", PORT_ETCD="2379", PORT_PEER="2380", PORT_API="8008")
 ERRORS = (OSError, KeyError, ValueError, http.client.HTTPException)
 
 
