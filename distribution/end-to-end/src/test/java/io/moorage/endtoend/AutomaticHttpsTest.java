@@ -128,7 +128,8 @@ class AutomaticHttpsTest {
                 team.await(curl(ingress, host) + " -i --http1.1", "HTTP/1.1 401");
                 team.await(curl(ingress, host) + " -i --http1.1 -u ann:sesame", "HTTP/1.1 503");
                 assertThat(plain(ingress, host + "/.well-known/acme-challenge/own"))
-                        .contains("https://" + host);
+                        .as("a redirect, or status 404 from Traefik's own ACME client")
+                        .containsAnyOf("https://" + host, "HTTP/1.1 404");
             }
             team.await(curl(ingress, "t-own.test") + " -i", "HTTP/2 503");
             assertThat(plain(ingress, "closed.test/a")).contains("https://closed.test");
