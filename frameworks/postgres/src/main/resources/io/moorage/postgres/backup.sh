@@ -5,7 +5,7 @@
 #   data-G-START-PART                 a part of a base backup
 #   index-base-END-G-START-SEGMENT    that backup is complete, and needs the log from this segment on
 #   index-log-G-TIMELINE              "UNTIL COMMIT": the log has all commits before UNTIL, and the last of them is at COMMIT
-# shellcheck shell=sh disable=SC1091,SC2015,SC2016,SC2046,SC2154
+# shellcheck shell=sh disable=SC1091,SC2013,SC2015,SC2016,SC2046,SC2154
 cd "$MESOS_SANDBOX" && . ./member.sh || exit 126
 export LC_ALL=C
 self=$PWD/backup.sh state=$run/backup
@@ -119,7 +119,7 @@ maintain() {
     base
   fi
   list prefix=index-base
-  echo $(bases | cut -d- -f3 | sed -n '1p;$p') >"$state/ends"
+  bases | cut -d- -f3 | sed -n '1p;$p' | paste -sd, - >"$state/ends"
 }
 
 loop() {
@@ -138,10 +138,10 @@ loop() {
 # An argument requests a base backup, and is reported as 'served' after the attempt.
 status() {
   [ -z "$1" ] || echo "$1" >"$state/wanted"
-  text() { tr -d '\000-\037\177-\377"\\' <"$state/$1"; }
+  text() { tr -d '\000-\037\177-\377"\134' <"$state/$1"; }
   oldest=$(find "$PGDATA/pg_wal/archive_status" -name '*.ready' -printf '%Ts\n' 2>/dev/null | sort -n | head -1) now=$(date +%s)
   printf '{"waitedSeconds": %d, "ends": [%s], "served": "%s", "error": "%s", "archiveError": "%s", "restoreError": "%s", "unrestored": %s}' \
-    $((now - ${oldest:-$now})) "$(text ends | tr ' ' ,)" "$(text served)" "$(text error-maintain)" "$(text error-archive)" "$(text error-bootstrap)" \
+    $((now - ${oldest:-$now})) "$(text ends)" "$(text served)" "$(text error-maintain)" "$(text error-archive)" "$(text error-bootstrap)" \
     "$([ -z "$RESTORE_FROM" ] || grep -qxF "$RESTORE_FROM $RESTORE_TIME" "$PGDATA/moorage-generation" && echo false || echo true)"
 } 2>/dev/null
 
@@ -155,7 +155,7 @@ has_source() {
 
 # PostgreSQL takes exit codes up to 125 for the end of the log, so any other failure must have a higher one.
 fetch() {
-  for attempt in $(seq 60); do
+  for _ in $(seq 60); do
     request GET "/$1?source=true" && gzip -d <"$tmp/body" >"$2" && return
     [ "$code" = 404 ] && exit 1
     sleep 2
@@ -178,7 +178,7 @@ bootstrap() {
       fail "Cannot restore to $(utc "$RESTORE_TIME"): the backups reach from $(utc "$oldest") to $(utc "$until"). Choose such a time, or none for the latest state."
     sleep 2
   done
-  data=$1.restoring target= check="pg_last_xact_replay_timestamp() >= to_timestamp($commit) - interval '1 ms'"
+  data=$1.restoring target='' check="pg_last_xact_replay_timestamp() >= to_timestamp($commit) - interval '1 ms'"
   [ -z "$RESTORE_TIME" ] || target=$(date -u -d "@$([ "$RESTORE_TIME" -le "${commit%.*}" ] && echo "$RESTORE_TIME" || echo "$commit")" '+%F %T.%6N+00') check=true
   list "source=true&prefix=data-$3-$4-"
   rm -rf "$data" && mkdir -m 700 "$data"
