@@ -4,8 +4,8 @@ import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.benchmarks.cluster.BenchGitea;
 import io.moorage.benchmarks.frameworks.PushBenchmark;
 import io.moorage.benchmarks.report.Report;
-import io.moorage.server.agent.RuntimeChoice;
 import java.io.IOException;
+import java.nio.file.Files;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,7 +29,10 @@ final class PushCommand extends BenchCommand.WithData {
         }
         report.put("count", count);
         try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
-            cluster.start(RuntimeChoice.process);
+            // A repository's code may use only the host names that the policy grants.
+            var policy = Files.writeString(
+                    cluster.folder().resolve("policy.json"), "{\"roles\": {\"*\": {\"proxy_hosts\": [\"*.test\"]}}}");
+            cluster.startWithResources("cpus:4;mem:4096;disk:8192", "--launch-policy=" + policy);
             try (var gitea = new BenchGitea(program, surroundings().err())) {
                 gitea.start(cluster.authority().orElse(""));
                 new PushBenchmark(cluster, gitea, report, count).measure();

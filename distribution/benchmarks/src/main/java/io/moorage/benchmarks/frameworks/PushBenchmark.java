@@ -109,6 +109,9 @@ public record PushBenchmark(BenchCluster cluster, BenchGitea gitea, Report repor
     private static long awaitPhase(MasterClient master, String commit, Set<String> phases) throws InterruptedException {
         return await(master, () -> {
             var target = repository(master).at("/status/targets/0");
+            if (target.path("phase").asText().equals("FAILED")) {
+                throw failure(target);
+            }
             return target.path("commit").asText().equals(commit)
                     && phases.contains(target.path("phase").asText());
         });
@@ -118,14 +121,16 @@ public record PushBenchmark(BenchCluster cluster, BenchGitea gitea, Report repor
     private static long await(MasterClient master, BooleanSupplier condition) throws InterruptedException {
         for (int polls = 0; !condition.getAsBoolean(); polls++) {
             if (polls == POLLS_MAX) {
-                throw FailedException.refused(
-                        "The push was not deployed.",
-                        repository(master).path("status").toString(),
-                        "Use --data DIR to keep the logs.");
+                throw failure(repository(master).path("status"));
             }
             Thread.sleep(POLL_MILLIS);
         }
         return System.nanoTime();
+    }
+
+    private static FailedException failure(JsonNode status) {
+        return FailedException.refused(
+                "The push was not deployed.", status.toString(), "Use --data DIR to keep the logs.");
     }
 
     private static JsonNode repository(MasterClient master) {
