@@ -7,10 +7,10 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.operator.Context;
 import io.moorage.workload.operator.Outcome;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The operator's requests to the native API. A method returns nothing until a later call has its result. */
 record ClusterApi(Context context) {
@@ -29,8 +29,8 @@ record ClusterApi(Context context) {
                 .map(JsonNode::asInt);
     }
 
-    /** Returns the name of a secret that does not exist, and that a task of the role waits for. */
-    Optional<String> missingSecret(Role role) {
+    /** Returns the secrets that do not exist, and that a task of the role waits for. */
+    Stream<String> missingSecrets(Role role) {
         return context
                 .call(
                         "GET",
@@ -43,7 +43,7 @@ record ClusterApi(Context context) {
                         GitClient.json(outcome.output()).path("waiting").valueStream())
                 .filter(wait -> wait.path("message").asText().contains("does not exist"))
                 .map(wait -> wait.path("name").asText())
-                .min(Comparator.naturalOrder());
+                .sorted();
     }
 
     /** Returns the start of a file of a task that a report lists, or empty text if it cannot be read. */

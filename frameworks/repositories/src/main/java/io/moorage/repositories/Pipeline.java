@@ -294,7 +294,8 @@ final class Pipeline {
     private Optional<String> missingSecret(String application) {
         var source = target.phase() == Phase.TESTING ? Repository.TEST : target.isPreview() ? Repository.PREVIEW : "";
         var environment = source.isEmpty() ? application : context.id() + "/" + source;
-        return api.missingSecret(applications.role(application))
+        return api.missingSecrets(applications.role(application))
+                .findFirst()
                 .map(name -> Target.SECRET_MISSING
                         + "Run 'moor secret set %s%s'%s."
                                 .formatted(

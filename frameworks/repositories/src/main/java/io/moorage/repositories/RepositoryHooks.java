@@ -47,7 +47,7 @@ final class RepositoryHooks implements OperatorHooks {
         var webhook = status(workload).webhook();
         var polling = "polling every " + workload.definition().path("poll").asText();
         return webhook.key().isEmpty() || !webhook.problem().isEmpty()
-                ? polling + "; a webhook needs 'token' and the setting 'public-url'"
+                ? polling + (workload.definition().has("token") ? "; a webhook needs the setting 'public-url'" : "")
                 : "a webhook, and " + polling;
     }
 

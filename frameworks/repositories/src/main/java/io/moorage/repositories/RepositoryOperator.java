@@ -133,7 +133,17 @@ public final class RepositoryOperator extends Operator<Repository, Status> {
     /** A commit that fails is no fault of the repository. */
     private static void setState(Scan scan, Child service, Context context) {
         if (!service.ready()) {
-            context.state(Workload.State.STARTING, service.message());
+            // The role's other tasks may wait for secrets too.
+            var own = service.definition().path("files").findValuesAsText("secret");
+            new ClusterApi(context)
+                    .missingSecrets(context.role())
+                    .filter(own::contains)
+                    .findFirst()
+                    .ifPresentOrElse(
+                            name -> context.state(
+                                    Workload.State.FAILED,
+                                    "The secret '%1$s' does not exist. Run 'moor secret set %1$s'.".formatted(name)),
+                            () -> context.state(Workload.State.STARTING, service.message()));
         } else if (scan.failures() > (scan.readAt().isPresent() ? FAILURES_TOLERATED : 0)) {
             context.state(Workload.State.FAILED, scan.problem());
         } else {

@@ -93,7 +93,7 @@ public record Service(
                     : routes;
         }
 
-        /** @param ofProxy empty for a proxy that serves all groups */
+        /** Returns whether a proxy serves the port. One without groups serves all. */
         public boolean isInGroups(Set<String> ofProxy) {
             return ofProxy.isEmpty() || !Collections.disjoint(ofProxy, groups);
         }

@@ -135,7 +135,7 @@ final class ClientStream extends ClientSide {
     private void begin(Http2Headers headers) {
         grpc = Grpc.isCall(headers.get(HttpHeaderNames.CONTENT_TYPE));
         bodiless = HttpMethod.HEAD.asciiName().contentEquals(headers.method());
-        boolean empty = body == null && end == LastHttpContent.EMPTY_LAST_CONTENT;
+        boolean empty = body == null && LastHttpContent.EMPTY_LAST_CONTENT.equals(end);
         begin(Http2Messages.request(headers, empty), false, true);
     }
 
