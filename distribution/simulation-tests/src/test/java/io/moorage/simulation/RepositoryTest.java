@@ -288,6 +288,8 @@ class RepositoryTest {
         preview(2, "v2");
 
         assertThat(target("#1")).isEmpty();
+        git.oversized = 2;
+        shop.until(() -> target("#2").isEmpty());
     }
 
     @Test

@@ -6,6 +6,8 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.operator.Context;
 import io.moorage.workload.operator.Outcome;
+import io.moorage.api.scheduler.IoCall;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,19 +15,23 @@ import java.util.stream.Stream;
 
 /** Sends requests to the git server from the repository's own task. A method returns nothing until a later call has its result. */
 record GitClient(Repository repository, Context context, ChildInstance task) {
+    private static final int CUT_BYTES = IoCall.RunInChild.OUTPUT_BYTES_MAX - 16;
     private static final List<Map.Entry<String, String>> ADVICE = List.of(
             Map.entry("Host key verification failed", "Put the output of 'ssh-keyscan' in 'knownHosts'."),
             Map.entry("Permission denied (", "Check 'sshKey'."),
             Map.entry("could not read Username", "Set 'token'."),
             Map.entry("Authentication failed", "Check 'token'."),
+            Map.entry("not found", "Check 'url', and the token's rights."),
+            Map.entry("Could not resolve", "Check 'url'."),
             Map.entry("certificate", "For a private authority, set 'ca'."));
 
     /**
      * A response of the server's API.
      *
      * @param status 0 if there is none
+     * @param cut whether it has succeeded, but is too long to read
      */
-    record Response(int status, JsonNode body, String cause) {
+    record Response(int status, JsonNode body, boolean cut, String cause) {
         boolean ok() {
             return status / 100 == 2;
         }
@@ -71,7 +77,7 @@ record GitClient(Repository repository, Context context, ChildInstance task) {
         return run(verb, List.of(arguments)).map(outcome -> {
             var parts = outcome.output().split("\n", 2);
             if (!outcome.succeeded() || parts.length < 2 || !parts[0].matches("\\d{3}")) {
-                return new Response(0, JsonText.object(), cause(outcome));
+                return new Response(0, JsonText.object(), false, cause(outcome));
             }
             var body = json(parts[1]);
             var message =
@@ -79,6 +85,7 @@ record GitClient(Repository repository, Context context, ChildInstance task) {
             return new Response(
                     Integer.parseInt(parts[0]),
                     body,
+                    parts[0].equals("200") && body.isEmpty() && parts[1].getBytes(StandardCharsets.UTF_8).length > CUT_BYTES,
                     Sentences.line("The server responded with status %s. %s".formatted(parts[0], message), 300));
         });
     }

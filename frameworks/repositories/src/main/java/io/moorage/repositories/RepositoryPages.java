@@ -51,7 +51,7 @@ final class RepositoryPages {
         var page = new Page(Content.of(url(workload))
                         .detail("Changes are found by " + RepositoryHooks.trigger(workload) + "."))
                 .status(state(workload))
-                .placing(RepositoryActions.APPROVE, RepositoryActions.RETRY)
+                .placing(RepositoryActions.APPROVE, RepositoryActions.RETRY, "rollback", "restart", "kill")
                 .removal(
                         "Remove",
                         "This also removes the applications of its branches and previews. Volumes and secrets are kept.");

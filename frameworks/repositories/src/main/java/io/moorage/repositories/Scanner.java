@@ -121,7 +121,7 @@ final class Scanner {
             return scan;
         }
         var response = found.get();
-        if (response.status() == 404 || (response.ok() && Forge.isClosed(response.body()))) {
+        if (response.status() == 404 || response.cut() || (response.ok() && Forge.isClosed(response.body()))) {
             targets.close(number);
         } else if (response.ok()) {
             api.readPull(response.body()).ifPresent(targets::pullIs);
