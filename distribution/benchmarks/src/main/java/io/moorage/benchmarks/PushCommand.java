@@ -29,9 +29,9 @@ final class PushCommand extends BenchCommand.WithData {
         }
         report.put("count", count);
         try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
-            // A repository's code may use only the host names that the policy grants.
+            // Otherwise a repository's code runs as a role's user, to which this agent cannot switch.
             var policy = Files.writeString(
-                    cluster.folder().resolve("policy.json"), "{\"roles\": {\"*\": {\"proxy_hosts\": [\"*.test\"]}}}");
+                    cluster.folder().resolve("policy.json"), "{\"roles\": {\"*\": {\"unrestricted\": true}}}");
             cluster.startWithResources("cpus:4;mem:4096;disk:8192", "--launch-policy=" + policy);
             try (var gitea = new BenchGitea(program, surroundings().err())) {
                 gitea.start(cluster.authority().orElse(""));

@@ -23,7 +23,7 @@ public record PushBenchmark(BenchCluster cluster, BenchGitea gitea, Report repor
 
     private static final String REPOSITORY = """
             {moorage: 1, kind: repository, id: page, url: "%s", token: {secret: git-token}, ca: {secret: git-ca},
-             path: deploy, include: [src], branches: {main: {env: staging}}, poll: 1h}
+             path: deploy, include: [src], branches: {main: {}}, poll: 1h}
             """;
 
     private static final List<Stage> STAGES = List.of(
@@ -100,7 +100,7 @@ public record PushBenchmark(BenchCluster cluster, BenchGitea gitea, Report repor
             System.nanoTime(),
             awaitPhase(master, commit, Set.of("CHECKOUT", "RELEASING", "SUCCEEDED")),
             awaitPhase(master, commit, Set.of("RELEASING", "SUCCEEDED")),
-            await(master, () -> page.serves("staging.page.test", text))
+            await(master, () -> page.serves("page.test", text))
         };
         awaitPhase(master, commit, Set.of("SUCCEEDED"));
         return ends;
