@@ -38,7 +38,8 @@ class PostgresRestoreTest {
     private TestHost team;
 
     @Test
-    void shouldRestoreExactlyTheRowsBeforeASecond(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+    void shouldRestoreExactlyTheRowsBeforeASecond(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws Exception {
         cluster = new MultiHostCluster(directory);
         try {
             cluster.startWithOneMaster("--archive " + directory.resolve("store"));
@@ -85,7 +86,8 @@ class PostgresRestoreTest {
                     .orElseThrow());
             team.await(psql("shop/db", "insert into orders values (3) returning $$inserted$$"), "inserted");
 
-            var copy = "restore: {from: shop/db, time: \"%s\"}".formatted(team.output("sleep 1; date -u +%FT%TZ").strip());
+            var copy = "restore: {from: shop/db, time: \"%s\"}"
+                    .formatted(team.output("sleep 1; date -u +%FT%TZ").strip());
             sql("shop/db", "insert into orders values (4)");
             write("copy.yaml", "shop/copy", copy);
             team.output("moor run copy.yaml");
@@ -97,21 +99,26 @@ class PostgresRestoreTest {
 
     /** Rows arrive every 100 ms around the second, and have a time from just before and just after their commit. */
     private void restoreToASecond() {
-        sql("shop/db", "create table ticks (id serial, before timestamptz default clock_timestamp(), after timestamptz)");
+        sql(
+                "shop/db",
+                "create table ticks (id serial, before timestamptz default clock_timestamp(), after timestamptz)");
         sql("shop/db", """
                 do $$ begin for i in 1..40 loop insert into ticks default values; commit;
                 update ticks set after = clock_timestamp() where id = i; commit; perform pg_sleep(0.1); end loop; end $$""");
         var time = sql("shop/db", """
                 select replace(date_trunc($$second$$, before at time zone $$UTC$$)::text, $$ $$, $$T$$) || $$Z$$ from ticks where id = 25""");
-        int committed = Integer.parseInt(sql("shop/db", "select count(*) from ticks where after < $$%s$$".formatted(time)));
-        int begun = Integer.parseInt(sql("shop/db", "select count(*) from ticks where before < $$%s$$".formatted(time)));
+        int committed =
+                Integer.parseInt(sql("shop/db", "select count(*) from ticks where after < $$%s$$".formatted(time)));
+        int begun =
+                Integer.parseInt(sql("shop/db", "select count(*) from ticks where before < $$%s$$".formatted(time)));
         sql("shop/db", "insert into orders values (2)");
 
         team.output("moor postgres restore shop/db --time %s --as shop/then".formatted(time));
         team.output("moor postgres restore shop/db --as shop/now");
 
         awaitRows("shop/then", "{1}");
-        assertThat(Integer.parseInt(sql("shop/then", "select count(*) from ticks"))).isBetween(committed, begun);
+        assertThat(Integer.parseInt(sql("shop/then", "select count(*) from ticks")))
+                .isBetween(committed, begun);
         awaitRows("shop/now", "{1,2}");
         sql("shop/then", "insert into orders values (3)");
         team.output("moor postgres backup shop/then; moor rm postgres:shop/now; moor rm postgres:shop/then");
@@ -120,12 +127,16 @@ class PostgresRestoreTest {
     private void refuseWhatIsOutOfReach() throws IOException {
         var restore = "! moor postgres restore shop/db ";
         assertThat(team.output(restore + "--as shop/db")).contains("overwrites nothing");
-        assertThat(team.output(restore + "--as shop/x --time 2001-01-01T00:00:00Z")).contains("backups reach from");
-        assertThat(team.output(restore + "--as shop/x --time 2999-01-01T00:00:00Z")).contains("backups reach from");
+        assertThat(team.output(restore + "--as shop/x --time 2001-01-01T00:00:00Z"))
+                .contains("backups reach from");
+        assertThat(team.output(restore + "--as shop/x --time 2999-01-01T00:00:00Z"))
+                .contains("backups reach from");
         assertThat(team.output(restore + "--as shop/x --time yesterday")).contains("is invalid");
         assertThat(team.output(AS_MEMBER.formatted("GET", "postgres.shop.db"))).isEqualTo("200");
-        assertThat(team.output(AS_MEMBER.formatted("GET", "postgres.shop.then"))).isEqualTo("403");
-        assertThat(team.output(AS_MEMBER.formatted("DELETE", "postgres.shop.db"))).isEqualTo("403");
+        assertThat(team.output(AS_MEMBER.formatted("GET", "postgres.shop.then")))
+                .isEqualTo("403");
+        assertThat(team.output(AS_MEMBER.formatted("DELETE", "postgres.shop.db")))
+                .isEqualTo("403");
         assertThat(cluster.tenant("other").output("moor store")).doesNotContain("postgres.shop.db");
     }
 
@@ -186,7 +197,8 @@ class PostgresRestoreTest {
     }
 
     private void awaitRows(String id, String rows) {
-        var found = team.await(psql(id, "select $$rows $$ || array_agg(distinct id order by id)::text from orders"), "rows {");
+        var found = team.await(
+                psql(id, "select $$rows $$ || array_agg(distinct id order by id)::text from orders"), "rows {");
         assertThat(found).contains(rows);
     }
 }

@@ -55,7 +55,11 @@ class PostgresTest {
     }
 
     private SimulatedResponse submit(String fields) {
-        return cluster.put(KIND, "{'moorage': 1, 'kind': 'postgres', 'id': 'shop/db', 'size': '1GiB', %s}".formatted(fields).replace('\'', '"'));
+        return cluster.put(
+                KIND,
+                "{'moorage': 1, 'kind': 'postgres', 'id': 'shop/db', 'size': '1GiB', %s}"
+                        .formatted(fields)
+                        .replace('\'', '"'));
     }
 
     private void define(String fields) {
@@ -78,8 +82,10 @@ class PostgresTest {
     }
 
     private void awaitMembers(int count) {
-        var expected = Stream.of("primary", "sync", "replica").limit(count).sorted().toList();
-        until(() -> cluster.tasks().size() == count && roles().stream().sorted().toList().equals(expected));
+        var expected =
+                Stream.of("primary", "sync", "replica").limit(count).sorted().toList();
+        until(() -> cluster.tasks().size() == count
+                && roles().stream().sorted().toList().equals(expected));
         pass(Duration.ofSeconds(10));
     }
 
@@ -140,7 +146,10 @@ class PostgresTest {
         awaitMembers(1);
 
         assertThat(strict()).isFalse();
-        assertThat(members.orders).containsSubsequence("evict 1", "switchover 0", "evict 2").containsOnlyOnce("found 0").hasSize(6);
+        assertThat(members.orders)
+                .containsSubsequence("evict 1", "switchover 0", "evict 2")
+                .containsOnlyOnce("found 0")
+                .hasSize(6);
     }
 
     @Seeds(2)
@@ -153,8 +162,11 @@ class PostgresTest {
         until(() -> Collections.disjoint(before, tasks()));
         awaitMembers(3);
 
-        assertThat(members.config.at("/postgresql/parameters/max_connections").asInt()).isEqualTo(200);
-        assertThat(members.orders).filteredOn(order -> order.startsWith("switchover")).hasSize(1);
+        assertThat(members.config.at("/postgresql/parameters/max_connections").asInt())
+                .isEqualTo(200);
+        assertThat(members.orders)
+                .filteredOn(order -> order.startsWith("switchover"))
+                .hasSize(1);
     }
 
     @Test
@@ -194,7 +206,9 @@ class PostgresTest {
         cluster.restartMaster();
         pass(Duration.ofMinutes(2));
 
-        assertThat(members.orders).filteredOn(order -> order.startsWith("switchover")).containsExactly("switchover 2");
+        assertThat(members.orders)
+                .filteredOn(order -> order.startsWith("switchover"))
+                .containsExactly("switchover 2");
         assertThat(cluster.get(DB + "?view=actions").body()).contains("The primary is member 2.");
     }
 
@@ -224,7 +238,11 @@ class PostgresTest {
         cluster.post(DB + "?action=psql", "");
         pass(Duration.ofSeconds(5));
 
-        assertThat(cluster.get(DB + "?view=actions").json().at("/runs/0/output/sessionTask").asText()).isEqualTo(tasks().getFirst());
+        assertThat(cluster.get(DB + "?view=actions")
+                        .json()
+                        .at("/runs/0/output/sessionTask")
+                        .asText())
+                .isEqualTo(tasks().getFirst());
     }
 
     @Test
@@ -277,7 +295,8 @@ class PostgresTest {
         define("'instances': 1");
 
         until(() -> report().path("message").asText().contains("It lacks patroni, etcd. Install"));
-        until(() -> members.task(0).flatMap(task -> task.info().command().user()).equals(Optional.of("postgres")));
+        until(() ->
+                members.task(0).flatMap(task -> task.info().command().user()).equals(Optional.of("postgres")));
     }
 
     @Test

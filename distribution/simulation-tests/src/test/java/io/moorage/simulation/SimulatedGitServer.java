@@ -126,7 +126,8 @@ final class SimulatedGitServer {
             default -> JsonText.object();
         };
         boolean cut = body.findValuesAsText("number").contains(Integer.toString(oversized));
-        return new CommandResult(0, "200\n" + (cut ? "[{" + " ".repeat(IoCall.RunInChild.OUTPUT_BYTES_MAX - 6) : JsonText.print(body)));
+        return new CommandResult(
+                0, "200\n" + (cut ? "[{" + " ".repeat(IoCall.RunInChild.OUTPUT_BYTES_MAX - 6) : JsonText.print(body)));
     }
 
     private JsonNode get(String path) {

@@ -80,7 +80,8 @@ final class SimulatedPatroni {
     private CommandResult run(RunningTask task, List<String> command) {
         int index = index(task);
         if (command.getLast().equals("report")) {
-            return new CommandResult(0, reports.getOrDefault(index, report(index).toString()));
+            return new CommandResult(
+                    0, reports.getOrDefault(index, report(index).toString()));
         } else if (command.contains("order")) {
             follow(index, new SimulatedResponse(200, command.getLast()).json());
         }
@@ -98,8 +99,16 @@ final class SimulatedPatroni {
             voters.forEach((voter, name) -> report.withObjectProperty("voters").put(voter.toString(), name));
         }
         var working = working();
-        if (index == primary && working.contains(index) && 2 * voters.keySet().stream().filter(voter -> task(voter).isPresent()).count() > voters.size()) {
-            var lag = report.put("timeline", timeline).<ObjectNode>set("config", config).putObject("lag");
+        if (index == primary
+                && working.contains(index)
+                && 2
+                                * voters.keySet().stream()
+                                        .filter(voter -> task(voter).isPresent())
+                                        .count()
+                        > voters.size()) {
+            var lag = report.put("timeline", timeline)
+                    .<ObjectNode>set("config", config)
+                    .putObject("lag");
             // The highest index becomes synchronous, which is the worst choice for shrinking.
             working.stream().filter(other -> other != index).forEach(other -> {
                 lag.put(voters.get(other), 0);

@@ -33,20 +33,31 @@ public final class Backups {
 
     static final List<Action> ACTIONS = List.of(
             Action.of(BACKUP, "Take a base backup now.", (change, arguments) -> Action.Result.running("")),
-            Action.of(RESTORE, "Create another database from the backups.", (change, arguments) -> Action.Result.running(""))
+            Action.of(
+                            RESTORE,
+                            "Create another database from the backups.",
+                            (change, arguments) -> Action.Result.running(""))
                     .withParameters(
                             Field.text("as", "The ID of the new database.").required(),
-                            Field.text("time", "Restore the commits before this second, such as 2027-01-31T12:00:00Z. By default, now.")));
+                            Field.text(
+                                    "time",
+                                    "Restore the commits before this second, such as 2027-01-31T12:00:00Z. By default, now.")));
 
     /** The field {@code backups}. */
     public record Policy(
-            @FieldInfo(value = "The time between base backups.", byDefault = "1d", min = 600) Duration every,
-            @FieldInfo(value = "How far back a restore can reach.", byDefault = "7d", min = 1) Duration keep) {}
+            @FieldInfo(value = "The time between base backups.", byDefault = "1d", min = 600)
+            Duration every,
+
+            @FieldInfo(value = "How far back a restore can reach.", byDefault = "7d", min = 1)
+            Duration keep) {}
 
     /** The field {@code restore}. */
     public record Restore(
-            @FieldInfo("The ID of a database in the same role, which may have been removed.") String from,
-            @FieldInfo("Restores the commits before this second, such as 2027-01-31T12:00:00Z. By default, all.") Optional<String> time) {
+            @FieldInfo("The ID of a database in the same role, which may have been removed.")
+            String from,
+
+            @FieldInfo("Restores the commits before this second, such as 2027-01-31T12:00:00Z. By default, all.")
+            Optional<String> time) {
         public Restore {
             if (!from.matches("[a-z0-9][a-z0-9/-]{0,119}")) {
                 throw new IllegalArgumentException("'restore.from' must be the ID of a database, such as shop/db.");
@@ -73,7 +84,8 @@ public final class Backups {
             return Instant.parse(text).truncatedTo(ChronoUnit.SECONDS);
         } catch (DateTimeParseException invalid) {
             throw new IllegalArgumentException(
-                    "the time '%.40s' is invalid. Write it with its zone, such as 2027-01-31T12:00:00Z.".formatted(text));
+                    "the time '%.40s' is invalid. Write it with its zone, such as 2027-01-31T12:00:00Z."
+                            .formatted(text));
         }
     }
 
@@ -90,8 +102,17 @@ public final class Backups {
                 .put("BACKUP_EVERY", Long.toString(postgres.backups().every().toSeconds()))
                 .put("BACKUP_KEEP", Long.toString(postgres.backups().keep().toSeconds()))
                 .put("RESTORE_SHARED", Environment.of(context.role()).isPresent() ? "yes" : "")
-                .put("RESTORE_FROM", postgres.restore().map(restore -> directory(restore.from())).orElse(""))
-                .put("RESTORE_TIME", postgres.restore().flatMap(Restore::time).map(time -> Long.toString(second(time).getEpochSecond())).orElse(""));
+                .put(
+                        "RESTORE_FROM",
+                        postgres.restore()
+                                .map(restore -> directory(restore.from()))
+                                .orElse(""))
+                .put(
+                        "RESTORE_TIME",
+                        postgres.restore()
+                                .flatMap(Restore::time)
+                                .map(time -> Long.toString(second(time).getEpochSecond()))
+                                .orElse(""));
     }
 
     /** @param founding whether there has never been a primary */
@@ -101,7 +122,9 @@ public final class Backups {
             context.report(BACKUP, Action.Result.failed("There is no primary now."));
             return new State(state.ends(), "", state.alert(), founding ? restore(postgres, members, context) : "");
         }
-        var request = context.requested(BACKUP).map(any -> state.request().isEmpty() ? context.now().toString() : state.request()).orElse("");
+        var request = context.requested(BACKUP)
+                .map(any -> state.request().isEmpty() ? context.now().toString() : state.request())
+                .orElse("");
         var found = status(context, primary.get(), request);
         if (found.isEmpty()) {
             return new State(state.ends(), request, state.alert(), "");
@@ -109,15 +132,23 @@ public final class Backups {
         var status = found.get();
         var error = status.path("error").asText();
         if (!request.isEmpty() && status.path("served").asText().equals(request)) {
-            context.report(BACKUP, error.isEmpty() ? Action.Result.done("The base backup is in the store.") : Action.Result.failed(error));
+            context.report(
+                    BACKUP,
+                    error.isEmpty()
+                            ? Action.Result.done("The base backup is in the store.")
+                            : Action.Result.failed(error));
         }
-        var ends = status.path("ends").valueStream().map(end -> Instant.ofEpochSecond(end.asLong())).toList();
+        var ends = status.path("ends")
+                .valueStream()
+                .map(end -> Instant.ofEpochSecond(end.asLong()))
+                .toList();
         return new State(ends.isEmpty() ? state.ends() : ends, request, alert(status), "");
     }
 
     private static String alert(JsonNode status) {
         if (status.path("waitedSeconds").asLong() > STALLED_SECONDS) {
-            return "The archive has stalled, so the log fills the volumes and a restore would lack it. " + status.path("archiveError").asText();
+            return "The archive has stalled, so the log fills the volumes and a restore would lack it. "
+                    + status.path("archiveError").asText();
         } else if (!status.path("error").asText().isEmpty()) {
             return "The base backup has failed. " + status.path("error").asText();
         }
@@ -127,7 +158,10 @@ public final class Backups {
     }
 
     private static Optional<JsonNode> status(Context context, ChildInstance instance, String request) {
-        return context.probe(instance, Duration.ofSeconds(request.isEmpty() ? 5 : 1), MemberService.command("backup.sh", "status", request))
+        return context.probe(
+                        instance,
+                        Duration.ofSeconds(request.isEmpty() ? 5 : 1),
+                        MemberService.command("backup.sh", "status", request))
                 .filter(Outcome::succeeded)
                 .map(Outcome::json);
     }
@@ -138,14 +172,16 @@ public final class Backups {
      */
     private static String restore(Postgres postgres, Members members, Context context) {
         var role = context.role().value();
-        var shared = postgres.restore().flatMap(restore -> context.call(
-                "POST",
-                IoCall.CallApi.PATH + "store/checkpoints/" + directory(context.id()),
-                Map.of("role", role),
-                JsonText.object().put("name", directory(restore.from())).put("role", role),
-                Duration.ofSeconds(30)));
+        var shared = postgres.restore()
+                .flatMap(restore -> context.call(
+                        "POST",
+                        IoCall.CallApi.PATH + "store/checkpoints/" + directory(context.id()),
+                        Map.of("role", role),
+                        JsonText.object().put("name", directory(restore.from())).put("role", role),
+                        Duration.ofSeconds(30)));
         // Without backups in this role, an environment may still have been given a source.
-        shared.filter(outcome -> !outcome.succeeded() && outcome.exitCode() != 404).ifPresent(failed -> context.note(failed.error()));
+        shared.filter(outcome -> !outcome.succeeded() && outcome.exitCode() != 404)
+                .ifPresent(failed -> context.note(failed.error()));
         return members.reports().stream()
                 .flatMap(report -> status(context, report.instance(), "").stream())
                 .map(status -> status.path("restoreError").asText())
@@ -162,7 +198,8 @@ public final class Backups {
         var cannot = "Cannot restore '%s': ".formatted(source.id());
         var id = arguments.path("as").asText();
         if (source.other(id).isPresent()) {
-            throw new RejectedException(409, cannot + "'%s' exists, and a restore overwrites nothing. Choose another ID.".formatted(id));
+            throw new RejectedException(
+                    409, cannot + "'%s' exists, and a restore overwrites nothing. Choose another ID.".formatted(id));
         } else if (state.ends().isEmpty()) {
             throw new RejectedException(409, cannot + "it has no base backup yet. See 'moor describe'.");
         }
@@ -175,9 +212,16 @@ public final class Backups {
             throw new RejectedException(422, cannot + invalid.getMessage());
         }
         if (time.isBefore(state.ends().getFirst()) || time.isAfter(now)) {
-            throw new RejectedException(422, cannot + "its backups reach from %s to %s. Choose such a time.".formatted(state.ends().getFirst(), now));
+            throw new RejectedException(
+                    422,
+                    cannot
+                            + "its backups reach from %s to %s. Choose such a time."
+                                    .formatted(state.ends().getFirst(), now));
         }
-        var definition = source.definition().deepCopy().put("id", id).put("role", source.role().value());
+        var definition = source.definition()
+                .deepCopy()
+                .put("id", id)
+                .put("role", source.role().value());
         definition.remove("source");
         definition.putObject(RESTORE).put("from", source.id()).put("time", time.toString());
         return Optional.of(definition);
@@ -185,6 +229,9 @@ public final class Backups {
 
     /** Returns the time of the last backup, which {@code moor describe} shows as an age. */
     static String summary(State state) {
-        return state.ends().isEmpty() ? "none" : "%s; the oldest is from %s".formatted(state.ends().getLast(), state.ends().getFirst());
+        return state.ends().isEmpty()
+                ? "none"
+                : "%s; the oldest is from %s"
+                        .formatted(state.ends().getLast(), state.ends().getFirst());
     }
 }

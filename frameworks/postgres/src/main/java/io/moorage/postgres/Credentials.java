@@ -47,7 +47,9 @@ public final class Credentials {
     static void configure(ObjectNode service) {
         MemberService.addScript(service, "logins.sh");
         service.withObjectProperty("files")
-                .put("actions/" + PSQL, "cd \"$MESOS_SANDBOX\" && PGOPTIONS='-c role=app' exec sh member.sh sql -d app \"$@\"");
+                .put(
+                        "actions/" + PSQL,
+                        "cd \"$MESOS_SANDBOX\" && PGOPTIONS='-c role=app' exec sh member.sh sql -d app \"$@\"");
     }
 
     static boolean ready(State state) {
@@ -56,7 +58,8 @@ public final class Credentials {
 
     static State advance(Context context, State state, Optional<ChildInstance> primary, int instances) {
         if (primary.isEmpty()) {
-            List.of(PSQL, ROTATE).forEach(name -> context.report(name, Action.Result.failed("There is no primary now.")));
+            List.of(PSQL, ROTATE)
+                    .forEach(name -> context.report(name, Action.Result.failed("There is no primary now.")));
             return state;
         }
         var session = JsonText.object().put("sessionTask", primary.get().task().value());
@@ -81,7 +84,8 @@ public final class Credentials {
             return new State("app-" + context.now().toEpochMilli(), state.login(), state.published(), Instant.EPOCH);
         }
         var request = context.requested(ROTATE).filter(any -> !state.login().isEmpty());
-        var verb = request.map(given -> given.path("finish").asBoolean() ? "finish" : ROTATE).orElse("create");
+        var verb = request.map(given -> given.path("finish").asBoolean() ? "finish" : ROTATE)
+                .orElse("create");
         var outcome = context.run(primary, MemberService.command("logins.sh", verb, state.label()));
         if (outcome.isEmpty()) {
             return state;
@@ -124,7 +128,8 @@ public final class Credentials {
     }
 
     private static State later(Context context, State state) {
-        return new State(state.label(), state.login(), state.published(), context.now().plus(RETRY));
+        return new State(
+                state.label(), state.login(), state.published(), context.now().plus(RETRY));
     }
 
     /** Clients try each member, so they find the primary without a master. An agent that is not root has no names. */
@@ -132,7 +137,9 @@ public final class Credentials {
         var hosts = IntStream.range(0, Math.max(3, instances))
                 .mapToObj(index -> "m%d.%s:5432".formatted(index, MemberService.hostName(context)))
                 .collect(Collectors.joining(","));
-        var local = instances == 1 && primary.host().matches("127\\..*|localhost") ? "," + primary.host() + ":" + primary.port() : "";
+        var local = instances == 1 && primary.host().matches("127\\..*|localhost")
+                ? "," + primary.host() + ":" + primary.port()
+                : "";
         return "postgresql://%s:{}@%s%s/app?target_session_attrs=read-write&connect_timeout=2&sslmode=require"
                 .formatted(login.replaceFirst(" .*", ""), hosts, local);
     }

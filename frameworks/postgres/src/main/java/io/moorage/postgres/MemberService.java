@@ -27,12 +27,17 @@ final class MemberService {
 
     /** Returns the ID that the database has in the files, which names its secrets and addresses in every environment. */
     static String originalId(Context context) {
-        return Environment.of(context.role()).flatMap(found -> found.originalId(context.id())).orElse(context.id());
+        return Environment.of(context.role())
+                .flatMap(found -> found.originalId(context.id()))
+                .orElse(context.id());
     }
 
     /** Returns the primary's name, such as {@code db.shop.moorage}. */
     static String hostName(Context context) {
-        return String.join(".", List.of(originalId(context).replace('.', '_').split("/", -1)).reversed()) + ".moorage";
+        return String.join(
+                        ".",
+                        List.of(originalId(context).replace('.', '_').split("/", -1))
+                                .reversed()) + ".moorage";
     }
 
     static String id(Context context) {
@@ -68,7 +73,12 @@ final class MemberService {
                 .put("failures", 0)
                 .put("startTimeout", "1d");
         // With 'keep', the service asks about all stops at once, so that the primary can be the last.
-        service.putObject("update").put("keep", "0%").put("timeout", "7d").put("failures", 0).put("warmup", "0s").put("healthyFor", "0s");
+        service.putObject("update")
+                .put("keep", "0%")
+                .put("timeout", "7d")
+                .put("failures", 0)
+                .put("warmup", "0s")
+                .put("healthyFor", "0s");
         var path = postgres.image().isPresent() ? "/moorage-data" : "data";
         service.putObject("volumes")
                 .putObject(path)
@@ -85,8 +95,12 @@ final class MemberService {
         constraints.addArray().add("hostname").add("UNIQUE");
         postgres.constraints().forEach(rule -> rule.forEach(constraints.addArray()::add));
         var files = service.putObject("files");
-        files.putObject("seed").put("secret", "postgres/" + originalId(context) + "/seed").put("generate", true);
-        files.putObject("parameters.json").put("text", Settings.parameters(postgres).toString()).put("template", false);
+        files.putObject("seed")
+                .put("secret", "postgres/" + originalId(context) + "/seed")
+                .put("generate", true);
+        files.putObject("parameters.json")
+                .put("text", Settings.parameters(postgres).toString())
+                .put("template", false);
         addScript(service, "member.sh");
         addScript(service, "member.py");
         Backups.configure(postgres, context, service);
@@ -98,7 +112,10 @@ final class MemberService {
     static void addScript(ObjectNode service, String name) {
         try (var in = Objects.requireNonNull(MemberService.class.getResourceAsStream(name))) {
             var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            service.withObjectProperty("files").putObject(name).put("text", text).put("template", false);
+            service.withObjectProperty("files")
+                    .putObject(name)
+                    .put("text", text)
+                    .put("template", false);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -30,12 +30,18 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
                 && (status.members().size() == 1 || slow.sync().isPresent())
                 && status.members().stream().noneMatch(member -> member.is(Status.Member.STARTING))
                 && instances.stream().allMatch(one -> one.stop().isEmpty())
-                && slow.reports().stream().allMatch(report -> report.json().path("steady").asBoolean() && report.age().compareTo(Report.EVERY.plus(RECENT)) < 0);
+                && slow.reports().stream()
+                        .allMatch(report -> report.json().path("steady").asBoolean()
+                                && report.age().compareTo(Report.EVERY.plus(RECENT)) < 0);
         return calm ? slow : read(instances, true, context);
     }
 
     private static Members read(List<ChildInstance> instances, boolean often, Context context) {
-        return new Members(instances, instances.stream().flatMap(one -> Report.of(one, often, context).stream()).toList());
+        return new Members(
+                instances,
+                instances.stream()
+                        .flatMap(one -> Report.of(one, often, context).stream())
+                        .toList());
     }
 
     Optional<Report> report(int index) {
@@ -43,11 +49,17 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
     }
 
     List<ChildInstance> at(int index) {
-        return instances.stream().filter(one -> one.index().equals(Optional.of(index)) && !one.ports().isEmpty()).toList();
+        return instances.stream()
+                .filter(one ->
+                        one.index().equals(Optional.of(index)) && !one.ports().isEmpty())
+                .toList();
     }
 
     List<ChildInstance> withRole(List<Status.Member> described, String... roles) {
-        return described.stream().filter(member -> member.is(roles)).flatMap(member -> at(member.index()).stream()).toList();
+        return described.stream()
+                .filter(member -> member.is(roles))
+                .flatMap(member -> at(member.index()).stream())
+                .toList();
     }
 
     /** A former primary may not know yet that it is none. */
@@ -57,19 +69,24 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
 
     /** Returns the standby that has every commit. */
     Optional<Report> sync() {
-        return primary().flatMap(primary -> reports.stream()
-                .filter(report -> streams(report) && primary.json().path("sync").asText().equals(report.name()))
-                .findFirst());
+        return primary()
+                .flatMap(primary -> reports.stream()
+                        .filter(report -> streams(report)
+                                && primary.json().path("sync").asText().equals(report.name()))
+                        .findFirst());
     }
 
     boolean streams(Report report) {
-        return primary().filter(primary -> primary.json().path("lag").has(report.name())).isPresent();
+        return primary()
+                .filter(primary -> primary.json().path("lag").has(report.name()))
+                .isPresent();
     }
 
     /** Returns whether the member is the primary or follows it, and is not being stopped. */
     boolean works(int index) {
         return report(index)
-                .filter(report -> report.instance().ready() && (streams(report) || primary().equals(Optional.of(report))))
+                .filter(report -> report.instance().ready()
+                        && (streams(report) || primary().equals(Optional.of(report))))
                 .isPresent();
     }
 
@@ -82,17 +99,26 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
         var stored = reports.stream().filter(any -> status.systemId().isEmpty()).flatMapToInt(Report::voters);
         var voters = primary()
                 .map(Report::voters)
-                .orElseGet(() -> IntStream.concat(stored, IntStream.of(status.members().size() - 1)));
+                .orElseGet(() ->
+                        IntStream.concat(stored, IntStream.of(status.members().size() - 1)));
         return Math.max(postgres.instances(), voters.max().orElse(0) + 1);
     }
 
     Status.Member describe(int index, Status status, Instant now) {
-        var before = status.members().stream().filter(member -> member.index() == index).findFirst();
-        var instance = report(index).map(Report::instance).or(() -> at(index).stream().findFirst());
+        var before = status.members().stream()
+                .filter(member -> member.index() == index)
+                .findFirst();
+        var instance =
+                report(index).map(Report::instance).or(() -> at(index).stream().findFirst());
         var task = instance.map(one -> one.task().value()).orElse("");
-        var role = report(index).flatMap(this::role).orElseGet(() -> before.map(old -> silentRole(old, instance, now)).orElse(Status.Member.STARTING));
+        var role = report(index)
+                .flatMap(this::role)
+                .orElseGet(
+                        () -> before.map(old -> silentRole(old, instance, now)).orElse(Status.Member.STARTING));
         long lag = report(index)
-                .flatMap(report -> primary().map(primary -> primary.json().path("lag").path(report.name()).asLong()))
+                .flatMap(report -> primary()
+                        .map(primary ->
+                                primary.json().path("lag").path(report.name()).asLong()))
                 .orElse(0L);
         return new Status.Member(
                 index,
@@ -109,24 +135,35 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
         } else if (sync().equals(Optional.of(report))) {
             return Optional.of(Status.Member.SYNC);
         }
-        boolean readable = primary().isEmpty() && report.json().path("running").asBoolean() && !report.json().path("leader").asText().equals(report.name());
+        boolean readable = primary().isEmpty()
+                && report.json().path("running").asBoolean()
+                && !report.json().path("leader").asText().equals(report.name());
         return Optional.of(streams(report) || readable ? Status.Member.REPLICA : Status.Member.STARTING);
     }
 
     private String silentRole(Status.Member old, Optional<ChildInstance> instance, Instant now) {
-        boolean runs = instance.filter(one -> one.ready() && one.task().value().equals(old.task())).isPresent();
+        boolean runs = instance.filter(one -> one.ready() && one.task().value().equals(old.task()))
+                .isPresent();
         boolean followed = primary()
-                .map(primary -> primary.json().path("lag").has(primary.json().at("/voters/" + old.index()).asText()))
+                .map(primary -> primary.json()
+                        .path("lag")
+                        .has(primary.json().at("/voters/" + old.index()).asText()))
                 .orElse(true);
         // A primary that only the masters cannot reach keeps its name.
         boolean leads = old.is(Status.Member.PRIMARY)
-                && reports.stream().anyMatch(report -> report.json().path("leader").asText().startsWith("m" + old.index()));
+                && reports.stream()
+                        .anyMatch(
+                                report -> report.json().path("leader").asText().startsWith("m" + old.index()));
         if (leads && primary().isEmpty()) {
             return old.role();
-        } else if (runs && followed && !old.is(Status.Member.STARTING) && !(old.is(Status.Member.PRIMARY) && primary().isPresent())) {
+        } else if (runs
+                && followed
+                && !old.is(Status.Member.STARTING)
+                && !(old.is(Status.Member.PRIMARY) && primary().isPresent())) {
             return old.role();
         }
-        boolean overdue = old.is(Status.Member.STARTING) && now.isAfter(old.since().plus(STARTING_MAX));
+        boolean overdue =
+                old.is(Status.Member.STARTING) && now.isAfter(old.since().plus(STARTING_MAX));
         return overdue || old.is(Status.Member.LOST) ? Status.Member.LOST : Status.Member.STARTING;
     }
 }

@@ -16,11 +16,16 @@ record Membership(Postgres postgres, Members members, Context context) {
 
     /** A member that has not reported may have the data, so all must be known to be empty. */
     void found(int count) {
-        boolean empty = IntStream.range(0, count).allMatch(index -> members.report(index)
-                .filter(report -> report.json().has("name") && report.name().isEmpty() && report.systemId().isEmpty())
-                .isPresent());
+        boolean empty = IntStream.range(0, count)
+                .allMatch(index -> members.report(index)
+                        .filter(report -> report.json().has("name")
+                                && report.name().isEmpty()
+                                && report.systemId().isEmpty())
+                        .isPresent());
         if (empty) {
-            members.report(0).orElseThrow().order(context, order("found").set("config", Settings.shared(postgres, false)));
+            members.report(0)
+                    .orElseThrow()
+                    .order(context, order("found").set("config", Settings.shared(postgres, false)));
         }
     }
 
@@ -28,7 +33,8 @@ record Membership(Postgres postgres, Members members, Context context) {
     boolean configure(Report primary) {
         var config = primary.json().path("config");
         boolean strict = postgres.instances() > 1
-                && (config.path("synchronous_mode_strict").asBoolean() || !primary.json().path("lag").isEmpty());
+                && (config.path("synchronous_mode_strict").asBoolean()
+                        || !primary.json().path("lag").isEmpty());
         var wanted = Settings.shared(postgres, strict);
         if (!wanted.equals(config)) {
             primary.order(context, order("configure").set("config", wanted));
@@ -39,17 +45,24 @@ record Membership(Postgres postgres, Members members, Context context) {
     /** Lets one member join at a time, as etcd requires. */
     void grow(Report primary) {
         members.reports().stream()
-                .filter(report -> report.index() < postgres.instances() && report.json().has("name") && !primary.hasVoter(report))
+                .filter(report ->
+                        report.index() < postgres.instances() && report.json().has("name") && !primary.hasVoter(report))
                 .filter(report -> List.of("", primary.systemId()).contains(report.systemId()))
                 .findFirst()
                 .ifPresent(report -> report.order(
-                        context, order("join").put("index", primary.index()).set("version", primary.json().get("version"))));
+                        context,
+                        order("join")
+                                .put("index", primary.index())
+                                .set("version", primary.json().get("version"))));
     }
 
     /** Removes a surplus member from etcd, a broken one first. The others leave before the primary, so that its successor stays. */
     void shrink(Report primary) {
         if (IntStream.range(0, postgres.instances()).allMatch(members::works)) {
-            var surplus = primary.voters().filter(index -> index >= postgres.instances() && index != primary.index()).boxed().toList();
+            var surplus = primary.voters()
+                    .filter(index -> index >= postgres.instances() && index != primary.index())
+                    .boxed()
+                    .toList();
             surplus.stream()
                     .filter(index -> !members.works(index))
                     .findFirst()
@@ -67,7 +80,8 @@ record Membership(Postgres postgres, Members members, Context context) {
         if (member.is(Status.Member.LOST)) {
             emptyVolume(MemberService.volume(context) + "-" + member.index());
         } else if (member.is(Status.Member.STARTING)) {
-            report.filter(stuck -> stuck.json().path("idle").asBoolean()).ifPresent(stuck -> stuck.order(context, order("clone")));
+            report.filter(stuck -> stuck.json().path("idle").asBoolean())
+                    .ifPresent(stuck -> stuck.order(context, order("clone")));
         }
     }
 
@@ -79,7 +93,8 @@ record Membership(Postgres postgres, Members members, Context context) {
         body.putArray("lose").add(context.role().value() + "/" + name);
         context.call("GET", path, role, JsonText.object(), RETRY)
                 .map(Outcome::json)
-                .filter(volume -> List.of("unreachable", "lost").contains(volume.path("status").asText()))
+                .filter(volume -> List.of("unreachable", "lost")
+                        .contains(volume.path("status").asText()))
                 .flatMap(any -> context.call("POST", path + "/recover", role, body, RETRY.multipliedBy(3)))
                 .filter(outcome -> !outcome.succeeded())
                 .ifPresent(outcome -> context.note(outcome.error()));
@@ -88,7 +103,9 @@ record Membership(Postgres postgres, Members members, Context context) {
     /** Asks Patroni to promote the synchronous standby, unless that must leave too. */
     void switchOver(Report primary) {
         members.sync()
-                .filter(sync -> sync.index() < postgres.instances() && sync.instance().ready() && sync.instance().stop().isEmpty())
+                .filter(sync -> sync.index() < postgres.instances()
+                        && sync.instance().ready()
+                        && sync.instance().stop().isEmpty())
                 .ifPresent(sync -> primary.order(context, order("switchover").put("candidate", sync.name())));
     }
 

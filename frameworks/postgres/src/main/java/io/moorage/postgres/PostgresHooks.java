@@ -29,7 +29,9 @@ final class PostgresHooks implements OperatorHooks {
     }
 
     private static Stream<String> alerts(Status status) {
-        return Stream.concat(status.faults().stream(), Stream.of(status.backups().alert())).filter(text -> !text.isEmpty());
+        return Stream.concat(
+                        status.faults().stream(), Stream.of(status.backups().alert()))
+                .filter(text -> !text.isEmpty());
     }
 
     @Override
@@ -41,11 +43,14 @@ final class PostgresHooks implements OperatorHooks {
     public void addDetails(StoredWorkload workload, Workload report) {
         var status = status(workload);
         if (status.version() > 0) {
-            report.detail("version", "PostgreSQL " + status.version()).detail("last backup", Backups.summary(status.backups()));
+            report.detail("version", "PostgreSQL " + status.version())
+                    .detail("last backup", Backups.summary(status.backups()));
         }
         report.table(
                 List.of("MEMBER", "HOST", "ROLE", "LAG"),
-                status.members().stream().map(member -> List.of("m" + member.index(), member.host(), member.role(), lag(member))).toList());
+                status.members().stream()
+                        .map(member -> List.of("m" + member.index(), member.host(), member.role(), lag(member)))
+                        .toList());
     }
 
     @Override
@@ -61,8 +66,12 @@ final class PostgresHooks implements OperatorHooks {
         alerts(status).forEach(page::notice);
         page.tab("members", "Members")
                 .table(new PageTable<>("Members", status::members, member -> "m" + member.index())
-                        .column("Member", member -> Content.of("m" + member.index()).detail(member.host()))
-                        .column("Role", member -> Content.of(member.role() + " ").time(member.since()))
+                        .column(
+                                "Member",
+                                member -> Content.of("m" + member.index()).detail(member.host()))
+                        .column(
+                                "Role",
+                                member -> Content.of(member.role() + " ").time(member.since()))
                         .column("Lag", member -> Content.of(lag(member))));
         return Optional.of(page);
     }

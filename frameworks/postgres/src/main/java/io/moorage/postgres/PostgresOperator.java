@@ -31,7 +31,9 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
     @Override
     protected List<Action> actions() {
         var own = List.of(action(SWITCHOVER, "Make the synchronous standby the primary."));
-        return Stream.of(own, Credentials.ACTIONS, Backups.ACTIONS).flatMap(List::stream).toList();
+        return Stream.of(own, Credentials.ACTIONS, Backups.ACTIONS)
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override
@@ -46,11 +48,16 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
         var primary = members.primary();
         var systemId = primary.map(Report::systemId).orElse(status.systemId());
         boolean switchesUser = status.switchesUser()
-                || (systemId.isEmpty() && members.reports().stream().anyMatch(report -> report.json().path("root").asBoolean()));
+                || (systemId.isEmpty()
+                        && members.reports().stream()
+                                .anyMatch(report -> report.json().path("root").asBoolean()));
         int count = members.count(postgres, status);
-        var service = context.child("service", MemberService.id(context), MemberService.of(postgres, count, switchesUser, context));
+        var service = context.child(
+                "service", MemberService.id(context), MemberService.of(postgres, count, switchesUser, context));
         context.revert(service);
-        var described = IntStream.range(0, count).mapToObj(index -> members.describe(index, status, context.now())).toList();
+        var described = IntStream.range(0, count)
+                .mapToObj(index -> members.describe(index, status, context.now()))
+                .toList();
         publish(described, members, context);
 
         var membership = new Membership(postgres, members, context);
@@ -66,14 +73,18 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
             }
             described.forEach(membership::rebuild);
             boolean complete = IntStream.range(0, count).allMatch(members::works);
-            var stop = current.instance().stop().filter(planned -> complete || planned.reason() != ChildInstance.Reason.UPDATE);
+            var stop = current.instance()
+                    .stop()
+                    .filter(planned -> complete || planned.reason() != ChildInstance.Reason.UPDATE);
             if (switchover.isPresent() || stop.isPresent() || current.index() >= postgres.instances()) {
                 membership.switchOver(current);
             }
         });
 
         // No application may log in to a new database before its commits are replicated.
-        var open = primary.map(Report::instance).filter(any -> Credentials.ready(status.credentials()) || (configured && (count == 1 || members.sync().isPresent())));
+        var open = primary.map(Report::instance)
+                .filter(any -> Credentials.ready(status.credentials())
+                        || (configured && (count == 1 || members.sync().isPresent())));
         var credentials = Credentials.advance(context, status.credentials(), open, postgres.instances());
         var backups = Backups.advance(postgres, context, status.backups(), members, systemId.isEmpty());
         var next = new Status(
@@ -100,19 +111,27 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
                 .filter(one -> count == 1
                         || status.systemId().isEmpty()
                         || one.index().orElse(count) >= count
-                        || (!writable && isBroken(status.members().get(one.index().orElseThrow()), context)))
+                        || (!writable
+                                && isBroken(status.members().get(one.index().orElseThrow()), context)))
                 .toList();
-        return !harmless.isEmpty() || !writable || !members.isRecent() || status.switchover().isPresent()
+        return !harmless.isEmpty()
+                        || !writable
+                        || !members.isRecent()
+                        || status.switchover().isPresent()
                 ? harmless
                 : waiting.stream()
-                        .filter(one -> !one.equals(members.primary().orElseThrow().instance()))
-                        .filter(one -> IntStream.range(0, count).allMatch(index -> members.works(index) || one.index().equals(Optional.of(index))))
+                        .filter(one ->
+                                !one.equals(members.primary().orElseThrow().instance()))
+                        .filter(one -> IntStream.range(0, count)
+                                .allMatch(index ->
+                                        members.works(index) || one.index().equals(Optional.of(index))))
                         .limit(1)
                         .toList();
     }
 
     private static boolean isBroken(Status.Member member, Context context) {
-        return member.is(Status.Member.STARTING, Status.Member.LOST) && context.now().isAfter(member.since().plus(PATIENCE));
+        return member.is(Status.Member.STARTING, Status.Member.LOST)
+                && context.now().isAfter(member.since().plus(PATIENCE));
     }
 
     private static void requireSameVersion(Postgres postgres, Status status, Context context) {
@@ -141,14 +160,18 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
 
     private static Optional<Status.Switchover> switchover(Status status, Members members, Context context) {
         var primary = members.primary().map(Report::index);
-        var running = status.switchover().or(() -> status.members().stream()
-                .filter(member -> member.is(Status.Member.PRIMARY) && status.members().size() > 1)
-                .map(member -> new Status.Switchover(member.index(), context.now().plus(PATIENCE)))
-                .findFirst());
+        var running = status.switchover()
+                .or(() -> status.members().stream()
+                        .filter(member -> member.is(Status.Member.PRIMARY)
+                                && status.members().size() > 1)
+                        .map(member -> new Status.Switchover(
+                                member.index(), context.now().plus(PATIENCE)))
+                        .findFirst());
         if (context.requested(SWITCHOVER).isEmpty()) {
             return Optional.empty();
         } else if (running.isEmpty() || context.now().isAfter(running.get().deadline())) {
-            var message = "Cannot switch over '%s': it needs a primary and a synchronous standby. See 'moor describe', or raise 'instances'.";
+            var message =
+                    "Cannot switch over '%s': it needs a primary and a synchronous standby. See 'moor describe', or raise 'instances'.";
             context.report(SWITCHOVER, Action.Result.failed(message.formatted(context.id())));
             return Optional.empty();
         } else if (primary.isPresent() && primary.get() != running.get().from()) {
@@ -160,8 +183,11 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
 
     private static List<String> faults(List<Status.Member> described, Context context) {
         var faults = new ArrayList<String>();
-        if (described.stream().allMatch(member -> !member.is(Status.Member.PRIMARY) && context.now().isAfter(member.since().plus(PATIENCE)))) {
-            faults.add("There is no primary. It needs most members, among them the last primary or its synchronous standby.");
+        if (described.stream()
+                .allMatch(member -> !member.is(Status.Member.PRIMARY)
+                        && context.now().isAfter(member.since().plus(PATIENCE)))) {
+            faults.add(
+                    "There is no primary. It needs most members, among them the last primary or its synchronous standby.");
         }
         for (var member : described) {
             if (member.is(Status.Member.LOST)) {
@@ -174,14 +200,22 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
     }
 
     private static void setState(Status status, Members members, boolean settled, Context context) {
-        var problem = members.reports().stream().flatMap(report -> report.problem(status.systemId()).stream()).findFirst()
+        var problem = members.reports().stream()
+                .flatMap(report -> report.problem(status.systemId()).stream())
+                .findFirst()
                 .or(() -> Optional.of(status.backups().failure()).filter(failure -> !failure.isEmpty()));
-        var waiting = status.members().stream().filter(member -> member.is(Status.Member.STARTING, Status.Member.LOST)).findFirst();
+        var waiting = status.members().stream()
+                .filter(member -> member.is(Status.Member.STARTING, Status.Member.LOST))
+                .findFirst();
         if (problem.isPresent()) {
             context.state(Workload.State.FAILED, problem.get());
         } else if (waiting.isPresent()) {
-            context.state(Workload.State.STARTING, "Waiting for member %d.".formatted(waiting.get().index()));
-        } else if (members.withRole(status.members(), Status.Member.PRIMARY, Status.Member.SYNC).size() < Math.min(2, status.members().size())) {
+            context.state(
+                    Workload.State.STARTING,
+                    "Waiting for member %d.".formatted(waiting.get().index()));
+        } else if (members.withRole(status.members(), Status.Member.PRIMARY, Status.Member.SYNC)
+                        .size()
+                < Math.min(2, status.members().size())) {
             context.state(Workload.State.STARTING, "Waiting for a primary and its synchronous standby.");
         } else if (!settled || !Credentials.ready(status.credentials())) {
             context.state(Workload.State.STARTING, "Configuring the database.");

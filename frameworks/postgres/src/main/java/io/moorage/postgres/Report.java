@@ -23,9 +23,11 @@ record Report(int index, ChildInstance instance, JsonNode json, Duration age) {
                 .filter(any -> instance.state() == TaskState.TASK_RUNNING)
                 .flatMap(every -> context.probe(instance, every, MemberService.command("member.sh", "report")).stream())
                 .max(Comparator.comparing(Outcome::at))
-                .filter(outcome -> outcome.succeeded() && outcome.at().plus(EVERY.multipliedBy(3)).isAfter(context.now()))
+                .filter(outcome -> outcome.succeeded()
+                        && outcome.at().plus(EVERY.multipliedBy(3)).isAfter(context.now()))
                 .flatMap(outcome -> instance.index()
-                        .map(index -> new Report(index, instance, outcome.json(), Duration.between(outcome.at(), context.now()))));
+                        .map(index -> new Report(
+                                index, instance, outcome.json(), Duration.between(outcome.at(), context.now()))));
     }
 
     /** Sends an order again and again, for as long as each call of the operator does this. */
@@ -48,11 +50,13 @@ record Report(int index, ChildInstance instance, JsonNode json, Duration age) {
 
     /** Returns the indexes of etcd's voters, as this member last saw them. */
     IntStream voters() {
-        return IntStream.range(0, MemberService.MEMBERS_MAX).filter(voter -> json.path("voters").has(Integer.toString(voter)));
+        return IntStream.range(0, MemberService.MEMBERS_MAX)
+                .filter(voter -> json.path("voters").has(Integer.toString(voter)));
     }
 
     boolean hasVoter(Report other) {
-        return !other.name().isEmpty() && json.at("/voters/" + other.index()).asText().equals(other.name());
+        return !other.name().isEmpty()
+                && json.at("/voters/" + other.index()).asText().equals(other.name());
     }
 
     /** Returns what a person must fix before the member can work. */
@@ -60,12 +64,15 @@ record Report(int index, ChildInstance instance, JsonNode json, Duration age) {
         var missing = json.path("missing").asText();
         var problem = json.path("problem").asText();
         if (!missing.isEmpty()) {
-            problem = "It lacks " + missing + ". Install that on the agent or in the image; Debian's packages are postgresql,"
+            problem = "It lacks " + missing
+                    + ". Install that on the agent or in the image; Debian's packages are postgresql,"
                     + " patroni, python3-etcd, etcd-server, openssl and curl.";
         } else if (!systemId.isEmpty() && !systemId().isEmpty() && !systemId().equals(systemId)) {
-            problem = "Its volume has another database. If you do not need that, use 'moor volume recover --empty --force'.";
+            problem =
+                    "Its volume has another database. If you do not need that, use 'moor volume recover --empty --force'.";
         } else if (!systemId.isEmpty() && json.path("root").asBoolean()) {
-            problem = "It would run as root, unlike the members before it. Exclude its agent with 'constraints', or give the image a USER.";
+            problem =
+                    "It would run as root, unlike the members before it. Exclude its agent with 'constraints', or give the image a USER.";
         }
         var sentence = "Member %d on %s cannot run. %.500s".formatted(index, instance.host(), problem);
         return problem.isEmpty() ? Optional.empty() : Optional.of(sentence);

@@ -20,16 +20,26 @@ final class Settings {
 
     /** Patroni takes these only from etcd, because all members must agree on them. */
     private static final List<String> SHARED = List.of(
-            "max_connections", "max_locks_per_transaction", "max_prepared_transactions", "max_replication_slots",
-            "max_wal_senders", "max_worker_processes", "track_commit_timestamp", "wal_keep_size", "wal_level");
+            "max_connections",
+            "max_locks_per_transaction",
+            "max_prepared_transactions",
+            "max_replication_slots",
+            "max_wal_senders",
+            "max_worker_processes",
+            "track_commit_timestamp",
+            "wal_keep_size",
+            "wal_level");
 
     private Settings() {}
 
     static void check(String name, JsonNode value) {
         var setting = name + "=" + value.asText();
         var parameter = "the parameter '%.130s' ".formatted(name);
-        if (!NAME.matcher(name).matches() || !value.isValueNode() || setting.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException(parameter + "is invalid. Use a name in lower case, and one line as its value.");
+        if (!NAME.matcher(name).matches()
+                || !value.isValueNode()
+                || setting.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException(
+                    parameter + "is invalid. Use a name in lower case, and one line as its value.");
         } else if (UNSAFE.matcher(setting).matches()) {
             throw new IllegalArgumentException(parameter + "could lose commits. Remove it.");
         } else if (RESERVED.matcher(setting).matches()) {

@@ -1,12 +1,12 @@
 package io.moorage.repositories;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.scheduler.IoCall;
 import io.moorage.workload.child.ChildInstance;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.operator.Context;
 import io.moorage.workload.operator.Outcome;
-import io.moorage.api.scheduler.IoCall;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,9 @@ record GitClient(Repository repository, Context context, ChildInstance task) {
             return new Response(
                     Integer.parseInt(parts[0]),
                     body,
-                    parts[0].equals("200") && body.isEmpty() && parts[1].getBytes(StandardCharsets.UTF_8).length > CUT_BYTES,
+                    parts[0].equals("200")
+                            && body.isEmpty()
+                            && parts[1].getBytes(StandardCharsets.UTF_8).length > CUT_BYTES,
                     Sentences.line("The server responded with status %s. %s".formatted(parts[0], message), 300));
         });
     }

@@ -19,8 +19,8 @@ public final class Delegations {
     private static final String SCHEME = "Bearer ";
 
     /** A stored caller outlives its token and has lost its scope, so it may change only the things that belong to roles. */
-    private static final Pattern CHANGEABLE = Pattern.compile(
-            Operation.ROOT + "/((secrets|secret-copies|volumes|named-volumes|bundles|built-image)(/.*)?|store/checkpoints/[^/]+)");
+    private static final Pattern CHANGEABLE = Pattern.compile(Operation.ROOT
+            + "/((secrets|secret-copies|volumes|named-volumes|bundles|built-image)(/.*)?|store/checkpoints/[^/]+)");
 
     private final SecureRandom random = new SecureRandom();
     private final Map<String, Caller> callers = new ConcurrentHashMap<>();

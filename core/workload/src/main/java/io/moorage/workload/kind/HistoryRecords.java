@@ -114,7 +114,8 @@ final class HistoryRecords {
             var message = next.message().substring(0, Math.min(next.message().length(), MESSAGE_LENGTH_MAX));
             var end = Optional.of(now).filter(any -> next.state() != Action.State.RUNNING);
             var output = next.output()
-                    .filter(json -> running() && end.isPresent() && json.toString().length() <= MESSAGE_LENGTH_MAX);
+                    .filter(json ->
+                            running() && end.isPresent() && json.toString().length() <= MESSAGE_LENGTH_MAX);
             return new Run(
                     number, action, role, author, startedAt, end, new Action.Result(next.state(), message, output));
         }
