@@ -201,7 +201,7 @@ class OpenApiResponsesTest {
     @Test
     void shouldDocumentEveryPrefixAndMethodOfThePlugins() throws Exception {
         var documented = pluginPaths().stream().map(path -> ROOT + path).toList();
-        assertThat(api.get("/plugins").get("plugins")).hasSize(6);
+        assertThat(api.get("/plugins").get("plugins")).hasSize(8);
         for (var plugin : api.get("/plugins").get("plugins")) {
             plugin.get("paths")
                     .valueStream()
