@@ -69,6 +69,7 @@ class RouteDecisionsTest {
             entry("/credentials", "{'principal':'x','scope':'ingress'}"),
             entry("/revocations", "{'principal':'x'}"),
             entry("/bundles", "{'parts':[{'sha256':'%s','size':1}]}".formatted("0".repeat(64))),
+            entry("/store/checkpoints/{directory}", "{'role':'$BLUE','name':'postgres.db'}"),
             entry("/store/grants", "{'area':'bundles','role':'$BLUE'}"),
             entry("/tasks/{frameworkId}/{taskId}/exec", "{'command':['true']}"),
             entry("/tasks/{frameworkId}/{taskId}/port-forward", "{'port':'80'}"),

@@ -80,27 +80,27 @@ public final class CheckpointRoutes implements Feature {
 
     /** Checkpoints hold a job's data, so reading them needs the same right as changing the job. */
     private CheckpointDirectory authorize(Caller caller, Role role, String name) {
-        var directory = new CheckpointDirectory(role, name);
-        var state = master.loop().published().state();
-        boolean allowed = isEngine(caller)
-                ? caller.roles().contains(role)
-                        && TokenHoldingTask.storeDirectory(caller, state)
-                                .map(name::equals)
-                                .orElse(!directory.isNamed())
-                : owns(caller, role)
-                        && (directory.isNamed()
-                                || PluginDeclarations.of(state.decided()).plugins().stream()
-                                        .filter(declared ->
-                                                !declared.traits().taskRoutes().isEmpty())
-                                        .allMatch(declared ->
-                                                master.authority().mayUse(caller, declared.plugin(), false)));
-        if (!allowed || !master.gate().mayChange(caller)) {
+        boolean inRole = isEngine(caller) ? caller.roles().contains(role) : owns(caller, role);
+        if (!inRole || !master.gate().mayChange(caller) || !mayUse(caller, new CheckpointDirectory(role, name))) {
             throw new HttpException(
                     403,
                     "You cannot use the checkpoints of role '%s' in '%s'. %s"
                             .formatted(role.value(), name, caller.writeDenialAdvice()));
         }
-        return directory;
+        return new CheckpointDirectory(role, name);
+    }
+
+    private boolean mayUse(Caller caller, CheckpointDirectory directory) {
+        var state = master.loop().published().state();
+        if (isEngine(caller)) {
+            return TokenHoldingTask.storeDirectory(caller, state)
+                    .map(directory.id()::equals)
+                    .orElse(!directory.isNamed());
+        }
+        return directory.isNamed()
+                || PluginDeclarations.of(state.decided()).plugins().stream()
+                        .filter(declared -> !declared.traits().taskRoutes().isEmpty())
+                        .allMatch(declared -> master.authority().mayUse(caller, declared.plugin(), false));
     }
 
     private static boolean isEngine(Caller caller) {
