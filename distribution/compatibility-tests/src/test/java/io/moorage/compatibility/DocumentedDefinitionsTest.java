@@ -7,6 +7,9 @@ import io.moorage.api.TaskState;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.YamlWriter;
 import io.moorage.cli.workload.importers.OlderKind;
+import io.moorage.service.ServiceSchedulerFactory;
+import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.testkit.cluster.SimulatedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs the definitions of the examples and the manual, of this version and of release 0.4. */
 class DocumentedDefinitionsTest {
     private static final Path ROOT = Path.of("../..");
+    private static final Map<String, String> OPERATORS =
+            Map.of("repository", "repositories.RepositoryOperator", "postgres", "postgres.PostgresOperator");
+
     private final BundledSchedulers schedulers = new BundledSchedulers();
 
     static List<DocumentedFile> current() throws IOException {
@@ -56,8 +62,13 @@ class DocumentedDefinitionsTest {
 
     @ParameterizedTest
     @MethodSource("current")
-    void shouldRunACurrentDefinitionInTheFormat(DocumentedFile file) {
+    void shouldRunACurrentDefinitionInTheFormat(DocumentedFile file) throws ReflectiveOperationException {
         var definitions = file.definitions(Assertions::fail);
+        var kind = definitions.getFirst().json().path("kind").asText();
+        if (OPERATORS.containsKey(kind)) {
+            submitToOperator(kind, definitions.getFirst());
+            return;
+        }
 
         assertThat(definitions)
                 .as("%s", file)
@@ -102,6 +113,18 @@ class DocumentedDefinitionsTest {
 
         assertThat(schedulers.tasks()).as("%s", file).isEqualTo(before);
         assertThat(schedulers.servicePorts()).as("%s", file).isEqualTo(ports);
+    }
+
+    /** Their tasks run programs that the simulation lacks, so only the definition and its first children are checked. */
+    private static void submitToOperator(String kind, Definition definition) throws ReflectiveOperationException {
+        var operator = PluginFormats.load(OPERATORS.get(kind)).getConstructor().newInstance();
+        var cluster = SimulatedCluster.hosting((SchedulerFactory) operator, List.of(new ServiceSchedulerFactory()), 1);
+        cluster.trustOperators();
+        cluster.settle();
+
+        var response = cluster.put("/moorage/v1/workloads/" + kind, definition.json().toString());
+
+        assertThat(response.status()).as(response.body()).isEqualTo(201);
     }
 
     private void start(DocumentedFile file, List<Definition> definitions) {

@@ -2,6 +2,7 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
+import io.moorage.api.format.Compatible;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ public record Metric(
         String help,
         Map<String, String> labels,
         double value,
-        @Experimental(since = "0.6") Optional<Histogram> histogram) {
+        @Experimental(since = "0.6") @Compatible("Only sent by plugins that are built for it.") Optional<Histogram> histogram) {
     public static final int LABELS_MAX = 16;
     public static final int TEXT_LENGTH_MAX = 512;
     private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9_]{0,127}");
@@ -36,11 +37,13 @@ public record Metric(
         COUNTER,
         GAUGE,
         @Experimental(since = "0.6")
+        @Compatible("Only sent by plugins that are built for it.")
         HISTOGRAM
     }
 
     /** The number of observed values up to a finite bound. */
     @Experimental(since = "0.6")
+    @Compatible("Only in a field that an older peer ignores.")
     public record Bucket(double bound, long count) {}
 
     /**
@@ -50,6 +53,7 @@ public record Metric(
      * @param count the number of all observed values
      */
     @Experimental(since = "0.6")
+    @Compatible("Only in a field that an older peer ignores.")
     public record Histogram(List<Bucket> buckets, long count) {
         public static final int BUCKETS_MAX = 32;
 
