@@ -48,7 +48,7 @@ final class EnvironmentCopy {
 
     /** Maps the parts' shortest host name to the given one, and the others to names in the same domain, which one wildcard covers. */
     static UnaryOperator<String> hostsBeside(String main, List<Part> parts) {
-        var all = new TreeSet<>(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()));
+        var all = new TreeSet<>(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
         parts.forEach(part -> all.addAll(PublicAddresses.hosts(part.definition())));
         return host -> {
             if (host.equals(main) || (!all.contains(main) && host.equals(all.first()))) {

@@ -51,8 +51,8 @@ abstract class RequestScenario extends FormatScenario {
 
     /** Sends a numbered report of what the proxy has counted. */
     void count(long sequence, String samples) {
-        var report = "{'services':[],'traffic':[{'sequence':%d,'samples':[%s]}]}";
-        send("PUT", PROXY + "/load", report.formatted(sequence, samples), 204);
+        var report = "{'services':[],'traffic':[{'sequence':%d,'samples':[%s]}]}".formatted(sequence, samples);
+        send("PUT", PROXY + "/load", report, 204);
     }
 
     void silence() {

@@ -63,8 +63,8 @@ class TrafficTest extends RequestScenario {
     @Test
     void shouldChartALateReportAtTheTimeWhenItWasTaken() {
         pass(60);
-        var report = "{'services':[],'traffic':[{'sequence':1,'ageMillis':40000,'samples':[%s]}]}";
-        send("PUT", PROXY + "/load", report.formatted(sample(release(), 10, 2)), 204);
+        var report = "{'services':[],'traffic':[{'sequence':1,'ageMillis':40000,'samples':[%s]}]}".formatted(sample(release(), 10, 2));
+        send("PUT", PROXY + "/load", report, 204);
 
         var json = host.get(TRAFFIC + "?workload=service:web&series=true");
 

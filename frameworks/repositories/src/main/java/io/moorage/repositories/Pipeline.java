@@ -258,7 +258,7 @@ final class Pipeline {
     private Target succeed(Child application, JsonNode release, List<String> urls) {
         var url = urls.stream()
                 .min(Comparator.comparing((String one) -> !one.startsWith("https:"))
-                        .thenComparing(String::length))
+                        .thenComparingInt(String::length))
                 .orElse("");
         var message = "Release %d of %s %s"
                 .formatted(release.path("number").asInt(), application.id(), url.isEmpty() ? "runs." : "serves " + url);
