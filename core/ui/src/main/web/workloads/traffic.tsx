@@ -6,7 +6,7 @@ import { formatDuration, formatNumber, formatPercentCell, formatTime } from '../
 import type { WorkloadDetail } from '../schema';
 import { Chart, type Line } from '../usage/chart';
 
-const PATH = '/v2/discovery/traffic';
+const PATH = '/moorage/v1/traffic';
 const TONES = ['series-1', 'series-2', 'series-3', 'series-4', 'series-5', 'series-6'] as const;
 
 interface Release {
@@ -33,7 +33,7 @@ const formatMillis = (millis: number) => (millis < 1000 ? `${formatNumber(millis
 function rowsOf({ items }: Traffic): Row[] {
   return items.flatMap(({ kind, id, releases = [] }) =>
     releases.map((row) => {
-      const unnamed = ['service', 'pod'].includes(kind) ? 'No instance' : 'All requests';
+      const unnamed = releases.some((other) => other.release) ? 'No instance' : 'All requests';
       const name = row.release ? formatTime(row.release) + (row.current ? ' (current)' : '') : unnamed;
       return { ...row, key: `${kind}:${id} ${row.release}`, label: items.length > 1 ? `${id}: ${name}` : name };
     }),

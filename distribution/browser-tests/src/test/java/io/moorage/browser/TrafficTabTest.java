@@ -39,7 +39,7 @@ class TrafficTabTest extends DetailPageTest {
             up.api().get("/v2/discovery?proxy=p"); // The registration expires without polls.
             report(current.minusSeconds(3_600), 30, 0, 20_000);
             report(current, 10, 1, 250_000);
-            var traffic = up.api().get("/v2/discovery/traffic?workload=service:web&series=true");
+            var traffic = up.api().get("/moorage/v1/traffic?workload=service:web&series=true");
             return traffic.at("/items/0/releases/0/series/requests")
                             .valueStream()
                             .filter(count -> count.asInt() > 0)

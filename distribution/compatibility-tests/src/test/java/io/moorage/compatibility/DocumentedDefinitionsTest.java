@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.YamlWriter;
 import io.moorage.cli.workload.importers.OlderKind;
 import io.moorage.service.ServiceSchedulerFactory;
-import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.testkit.cluster.SimulatedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,7 +122,8 @@ class DocumentedDefinitionsTest {
         cluster.trustOperators();
         cluster.settle();
 
-        var response = cluster.put("/moorage/v1/workloads/" + kind, definition.json().toString());
+        var response =
+                cluster.put("/moorage/v1/workloads/" + kind, definition.json().toString());
 
         assertThat(response.status()).as(response.body()).isEqualTo(201);
     }

@@ -15,7 +15,16 @@ import java.util.stream.Collectors;
 
 /** A team's service that writes to a database through its URL, and to each member by itself, and records what they acknowledge. */
 final class CommitRecorder {
-    private static final String SERVICE = """
+    private final TestHost team;
+    private final Path file;
+
+    private record Commit(String way, String key, int timeline, long beganMillis, long endedMillis) {}
+
+    CommitRecorder(MultiHostCluster cluster, TestHost host) throws IOException {
+        team = cluster.team();
+        file = cluster.shared().resolve("commits");
+        Files.setPosixFilePermissions(cluster.shared(), PosixFilePermissions.fromString("rwxrwxrwx"));
+        Files.writeString(team.home().resolve("writer.yaml"), """
             moorage: 1
             kind: service
             id: shop/writer
@@ -61,18 +70,7 @@ final class CommitRecorder {
                       options = {"host": name + ".db.shop.moorage", "port": 5432, "target_session_attrs": "any"}
                       threading.Thread(target=keep_writing, args=(name, options), daemon=True).start()
                   keep_writing("url", {})
-            """;
-
-    private final TestHost team;
-    private final Path file;
-
-    private record Commit(String way, String key, int timeline, long beganMillis, long endedMillis) {}
-
-    CommitRecorder(MultiHostCluster cluster, TestHost host) throws IOException {
-        team = cluster.team();
-        file = cluster.shared().resolve("commits");
-        Files.setPosixFilePermissions(cluster.shared(), PosixFilePermissions.fromString("rwxrwxrwx"));
-        Files.writeString(team.home().resolve("writer.yaml"), SERVICE.formatted(host.name(), cluster.shared()));
+            """.formatted(host.name(), cluster.shared()));
         team.output("moor postgres psql db -- -c 'create table commits (key text primary key)'; moor run writer.yaml");
     }
 

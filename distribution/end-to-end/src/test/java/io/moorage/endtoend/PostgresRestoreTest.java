@@ -19,16 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("hosts")
 @Tag("postgres")
 class PostgresRestoreTest {
-    private static final String DATABASE = """
-            moorage: 1
-            kind: postgres
-            id: %s
-            instances: 1
-            size: 1GiB
-            mem: 512MiB
-            %s
-            """;
-
     /** Prints the status of a request that a member of shop/db sends with its token. */
     private static final String AS_MEMBER = """
             moor exec shop/db/member -- sh -c 'curl -so /dev/null -w %%{http_code} --cacert $MOOR_CA_FILE -X %s \
@@ -183,7 +173,15 @@ class PostgresRestoreTest {
     private void write(String file, String id, String more) throws IOException {
         var path = team.home().resolve(file);
         Files.createDirectories(path.getParent());
-        Files.writeString(path, DATABASE.formatted(id, more));
+        Files.writeString(path, """
+            moorage: 1
+            kind: postgres
+            id: %s
+            instances: 1
+            size: 1GiB
+            mem: 512MiB
+            %s
+            """.formatted(id, more));
     }
 
     private static String psql(String id, String statement) {

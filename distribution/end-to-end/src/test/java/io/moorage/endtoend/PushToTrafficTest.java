@@ -26,55 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("hosts")
 @Tag("gitea")
 class PushToTrafficTest {
-    private static final String REPOSITORY = """
-            moorage: 1
-            kind: repository
-            id: shop
-            url: %s/shop/shop.git
-            token: {secret: git-token}
-            ca: {secret: git-ca}
-            path: deploy
-            test: ci.yaml
-            branches: {main: {env: staging}}
-            previews: {routes: "*.preview.test", expire: 3d}
-            """;
-
-    private static final String TEST = """
-            moorage: 1
-            kind: job
-            id: shop-ci
-            workdir: deploy/src
-            command: |
-              %s
-              python3 -m py_compile shop.py
-            """;
-
-    private static final String PARTS = """
-            - moorage: 1
-              kind: job
-              id: shop-migrate
-              workdir: src
-              command: |
-                %s
-            - moorage: 1
-              kind: service
-              id: shop/db
-              command: exec sleep 9000
-              volumes: {data: {name: orders, size: 8MiB}}
-              env: {PASSWORD: {secret: db-password, generate: true}}
-              stopTimeout: 1s
-            - moorage: 1
-              kind: service
-              id: shop/web
-              workdir: src
-              command: exec python3 shop.py
-              after: [shop-migrate, shop/db]
-              port: 8080
-              health: /health
-              routes: [shop.test]
-              stopTimeout: 1s
-            """;
-
     private static final String CODE = """
             import http.server, itertools, os
 
@@ -140,12 +91,55 @@ class PushToTrafficTest {
         gitea = new Gitea(cluster.client("gitea"), 3000, 3022, GATEWAY + "/24", authority);
         barriers = new TaskBarriers(cluster.client("barriers"), 3080);
         clone = gitea.create("shop")
-                .write("ci.yaml", TEST.formatted(barriers.command("test-$(cat VERSION)")))
-                .write("deploy/shop.yaml", PARTS.formatted(barriers.command("release-$(cat VERSION)")))
+                .write("ci.yaml", """
+            moorage: 1
+            kind: job
+            id: shop-ci
+            workdir: deploy/src
+            command: |
+              %s
+              python3 -m py_compile shop.py
+            """.formatted(barriers.command("test-$(cat VERSION)")))
+                .write("deploy/shop.yaml", """
+            - moorage: 1
+              kind: job
+              id: shop-migrate
+              workdir: src
+              command: |
+                %s
+            - moorage: 1
+              kind: service
+              id: shop/db
+              command: exec sleep 9000
+              volumes: {data: {name: orders, size: 8MiB}}
+              env: {PASSWORD: {secret: db-password, generate: true}}
+              stopTimeout: 1s
+            - moorage: 1
+              kind: service
+              id: shop/web
+              workdir: src
+              command: exec python3 shop.py
+              after: [shop-migrate, shop/db]
+              port: 8080
+              health: /health
+              routes: [shop.test]
+              stopTimeout: 1s
+            """.formatted(barriers.command("release-$(cat VERSION)")))
                 .write("deploy/src/shop.py", CODE);
         team.output("echo %s | moor secret set git-token; moor secret set git-ca <%s"
                 .formatted(gitea.token(Gitea.OWNER), gitea.certificate()));
-        Files.writeString(team.home().resolve("shop.yaml"), REPOSITORY.formatted(gitea.url()));
+        Files.writeString(team.home().resolve("shop.yaml"), """
+            moorage: 1
+            kind: repository
+            id: shop
+            url: %s/shop/shop.git
+            token: {secret: git-token}
+            ca: {secret: git-ca}
+            path: deploy
+            test: ci.yaml
+            branches: {main: {env: staging}}
+            previews: {routes: "*.preview.test", expire: 3d}
+            """.formatted(gitea.url()));
     }
 
     private void deployPushes() throws IOException {

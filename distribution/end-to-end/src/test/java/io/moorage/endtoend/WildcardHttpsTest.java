@@ -137,9 +137,9 @@ class WildcardHttpsTest {
     private void renewByUpdates() throws Exception {
         Files.writeString(home.resolve("right.key"), KnotServer.KEY);
         var change =
-                "{\"unset\": [\"acme-dns-command\"], \"set\": {\"acme-dns-server\": \"%s\", \"acme-dns-key\": \"%s\"}}";
-        operator.output("%s -f -d '%s'"
-                .formatted(api("settings"), change.formatted(knot.address(), "hmac-sha256:acme:d3Jvbmc=")));
+                "{\"unset\": [\"acme-dns-command\"], \"set\": {\"acme-dns-server\": \"%s\", \"acme-dns-key\": \"%s\"}}"
+                        .formatted(knot.address(), "hmac-sha256:acme:d3Jvbmc=");
+        operator.output("%s -f -d '%s'".formatted(api("settings"), change));
         var problems =
                 operator.await(api("lists/problems"), "'%s' needs a new certificate".formatted(WILDCARD), "BADSIG");
         assertThat(problems).containsOnlyOnce("needs a new certificate");

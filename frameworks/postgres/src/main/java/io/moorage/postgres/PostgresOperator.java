@@ -171,7 +171,8 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
             return Optional.empty();
         } else if (running.isEmpty() || context.now().isAfter(running.get().deadline())) {
             var message =
-                    "Cannot switch over '%s': it needs a primary and a synchronous standby. See 'moor describe', or raise 'instances'.".formatted(context.id());
+                    "Cannot switch over '%s': it needs a primary and a synchronous standby. See 'moor describe', or raise 'instances'."
+                            .formatted(context.id());
             context.report(SWITCHOVER, Action.Result.failed(message));
             return Optional.empty();
         } else if (primary.isPresent() && primary.get() != running.get().from()) {

@@ -27,7 +27,9 @@ public record Metric(
         String help,
         Map<String, String> labels,
         double value,
-        @Experimental(since = "0.6") @Compatible("Only sent by plugins that are built for it.") Optional<Histogram> histogram) {
+
+        @Experimental(since = "0.6") @Compatible("Only sent by plugins that are built for it.")
+        Optional<Histogram> histogram) {
     public static final int LABELS_MAX = 16;
     public static final int TEXT_LENGTH_MAX = 512;
     private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9_]{0,127}");

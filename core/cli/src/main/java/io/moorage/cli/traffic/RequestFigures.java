@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 
 /** The requests, errors and latency that proxies have counted. */
 public record RequestFigures(JsonNode json) {
-    private static final String PATH = "/v2/discovery/traffic";
+    private static final String PATH = "/moorage/v1/traffic";
     private static final int CURRENT_SECONDS = 30;
 
     /** Reads the last minutes of a workload and its services. Empty if no proxy serves them, or if the caller may not see that. */
@@ -68,7 +68,7 @@ public record RequestFigures(JsonNode json) {
     public Table byRelease() {
         var table = new Table("WORKLOAD", "RELEASE", "REQUESTS", "ERRORS", "ERROR %", "P50 MS", "P95 MS", "P99 MS");
         for (var item : items()) {
-            boolean hasReleases = item.path("kind").asText().matches("service|pod");
+            boolean hasReleases = item.path("releases").valueStream().anyMatch(row -> row.has("release"));
             for (var row : item.path("releases")) {
                 table.row(
                         item.path("id").asText(),

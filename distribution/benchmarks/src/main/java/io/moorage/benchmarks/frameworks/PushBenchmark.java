@@ -21,11 +21,6 @@ public record PushBenchmark(BenchCluster cluster, BenchGitea gitea, Report repor
     private static final int POLLS_MAX = 6_000;
     private static final int POLL_MILLIS = 20;
 
-    private static final String REPOSITORY = """
-            {moorage: 1, kind: repository, id: page, url: "%s", token: {secret: git-token}, ca: {secret: git-ca},
-             path: deploy, include: [src], branches: {main: {}}, poll: 1h}
-            """;
-
     private static final List<Stage> STAGES = List.of(
             new Stage("Push", "git push"),
             new Stage("Notice", "webhook, and reading the branches"),
@@ -57,8 +52,10 @@ public record PushBenchmark(BenchCluster cluster, BenchGitea gitea, Report repor
         cluster.moor("settings", "set", "public-url=" + cluster.endpoint().url());
         setSecret("git-token", gitea.tokenFile());
         setSecret("git-ca", gitea.certificateFile());
-        var file =
-                Files.writeString(cluster.folder().resolve("page.yaml"), REPOSITORY.formatted(gitea.repositoryUrl()));
+        var file = Files.writeString(cluster.folder().resolve("page.yaml"), """
+            {moorage: 1, kind: repository, id: page, url: "%s", token: {secret: git-token}, ca: {secret: git-ca},
+             path: deploy, include: [src], branches: {main: {}}, poll: 1h}
+            """.formatted(gitea.repositoryUrl()));
         cluster.moor("run", file.toString());
     }
 

@@ -15,7 +15,10 @@ import java.util.Map;
 
 /** Marathon's API and its extensions. */
 public final class Api extends HttpApi {
-    public static final List<String> PATH_PREFIXES = List.of("/v2", "/ping");
+    /** The plugin that has the catalog of routes serves their figures here. */
+    public static final String TRAFFIC_PATH = "/moorage/v1/traffic";
+
+    public static final List<String> PATH_PREFIXES = List.of("/v2", "/ping", TRAFFIC_PATH);
 
     private final AppRoutes apps;
     private final PodRoutes pods;
