@@ -34,6 +34,7 @@ import io.moorage.master.checkpoints.CheckpointArea;
 import io.moorage.master.checkpoints.CheckpointRoutes;
 import io.moorage.master.console.ConsoleRoutes;
 import io.moorage.master.discovery.DiscoveryRoute;
+import io.moorage.master.discovery.TrafficAlias;
 import io.moorage.master.events.EventRoutes;
 import io.moorage.master.exec.ExecRoutes;
 import io.moorage.master.explain.ExplainRoutes;
@@ -631,6 +632,7 @@ final class MasterFeatures {
                 new AlertRoutes(alerts),
                 disks,
                 new DiscoveryRoute(context.peers(), config.http().hostname()),
+                new TrafficAlias(context),
                 new MetricsRoutes(
                         context,
                         plugins,

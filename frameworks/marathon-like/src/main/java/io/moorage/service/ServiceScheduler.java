@@ -185,9 +185,6 @@ final class ServiceScheduler extends BundledScheduler implements OwnerAware {
         if (path.startsWith("/v2/discovery/")) {
             return discovery.handle(turn, Call.of(request).from(2));
         }
-        if (request.path().equals(Api.TRAFFIC_PATH) && request.method().equals("GET")) {
-            return discovery.traffic(turn, Call.of(request));
-        }
         if (path.startsWith("/v2/autoscale/")) {
             var call = Call.of(request).from(2);
             return requestScaler.handle(turn, call).orElseGet(() -> autoscaler.handle(turn, call));

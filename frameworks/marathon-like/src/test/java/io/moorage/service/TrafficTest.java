@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The figures of routes, from the proxies' reports to the API and the metrics. */
 class TrafficTest extends RequestScenario {
     private static final String PROXY = "/v2/discovery/proxies/p";
-    private static final String TRAFFIC = "/moorage/v1/traffic";
+    private static final String TRAFFIC = "/v2/discovery/traffic";
     private static final String ROUTED = "'image':'%s','port':8080,'routes':['shop.example.org']";
 
     @BeforeEach

@@ -79,11 +79,6 @@ public final class Discovery {
                 (instance, now) -> (instance.running() && withdrawals.pending(instance, now)) || inUse(instance));
     }
 
-    /** Responds with the figures of routes. */
-    public Response traffic(Turn turn, Call call) {
-        return new TrafficQuery(engine, published, proxies).answer(turn, call);
-    }
-
     /** Handles a request whose segments start below {@code /v2/discovery}. */
     public Response handle(Turn turn, Call call) {
         if (call.resource().equals("proxies") && call.rest().size() == 1) {
@@ -99,6 +94,9 @@ public final class Discovery {
         }
         if (call.segments().isEmpty()) {
             return poll(turn, call);
+        }
+        if (call.segments().equals(List.of("traffic"))) {
+            return new TrafficQuery(engine, published, proxies).answer(turn, call);
         }
         if (call.segments().equals(List.of("prometheus"))) {
             return Answer.json(

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Serves {@code GET /moorage/v1/traffic}: the figures of all busy workloads, or of one and the services that it owns. */
+/** Serves {@code GET /v2/discovery/traffic}: the figures of all busy workloads, or of one and the services that it owns. */
 record TrafficQuery(ServiceEngine engine, PublishedWorkloads published, Proxies proxies) {
     /** @param queued whether Traefik passes its requests through the queues, which count them */
     private record Routed(CatalogEntry entry, boolean queued, Predicate<Instant> current) {}

@@ -15,10 +15,7 @@ import java.util.Map;
 
 /** Marathon's API and its extensions. */
 public final class Api extends HttpApi {
-    /** The plugin that has the catalog of routes serves their figures here. */
-    public static final String TRAFFIC_PATH = "/moorage/v1/traffic";
-
-    public static final List<String> PATH_PREFIXES = List.of("/v2", "/ping", TRAFFIC_PATH);
+    public static final List<String> PATH_PREFIXES = List.of("/v2", "/ping");
 
     private final AppRoutes apps;
     private final PodRoutes pods;
