@@ -219,7 +219,7 @@ class PostgresSurvivalTest {
     private static JsonNode awaitReady() {
         cluster.team()
                 .await(
-                        "moor postgres psql db -- -Atq -c 'set role none' -c \"select 'streaming ' || count(*) from pg_stat_replication where state = 'streaming' and reply_time > now() - interval '11s'\"",
+                        "moor postgres psql db -- -Atq -U postgres -c \"select 'streaming ' || count(*) from pg_stat_replication where state = 'streaming' and reply_time > now() - interval '11s'\"",
                         "streaming 2");
         return Outages.AWAIT_LONG.until(
                 "the database is ready", PostgresSurvivalTest::report, PostgresSurvivalTest::isReady);

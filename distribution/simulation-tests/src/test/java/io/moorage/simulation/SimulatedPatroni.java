@@ -125,7 +125,8 @@ final class SimulatedPatroni {
             config = order.withObjectProperty("config");
             primary = index;
             admit(verb, index, "system-" + orders.size());
-        } else if (verb.equals("join") && !voters.containsValue(names.get(index))) {
+        } else if (verb.equals("join") && names.containsKey(other) && !voters.containsValue(names.get(index))) {
+            // A member joins through the named member's etcd, so an order that has outlived that member fails.
             admit(verb, index, data.getOrDefault(primary, ""));
         } else if (verb.equals("evict") && voters.remove(other) != null) {
             orders.add("evict " + other);

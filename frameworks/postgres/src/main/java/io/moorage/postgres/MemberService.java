@@ -103,6 +103,7 @@ final class MemberService {
                 .put("template", false);
         addScript(service, "member.sh");
         addScript(service, "member.py");
+        addScript(service, "lease.py");
         Backups.configure(postgres, context, service);
         Credentials.configure(service);
         return service;

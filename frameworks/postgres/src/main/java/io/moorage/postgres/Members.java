@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The members as one call of the operator sees them. Decisions rest on recent reports, never on the stored roles. */
-record Members(List<ChildInstance> instances, List<Report> reports) {
+record Members(String systemId, List<ChildInstance> instances, List<Report> reports) {
     private static final long MIB = 1 << 20;
 
     /** The greatest age of the reports on which a planned stop rests. */
@@ -24,7 +24,7 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
                 .filter(child -> child.id().equals(MemberService.id(context)))
                 .flatMap(child -> child.instances().stream())
                 .toList();
-        var slow = read(instances, false, context);
+        var slow = read(status, instances, false, context);
         boolean calm = status.switchover().isEmpty()
                 && slow.primary().isPresent()
                 && (status.members().size() == 1 || slow.sync().isPresent())
@@ -33,11 +33,12 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
                 && slow.reports().stream()
                         .allMatch(report -> report.json().path("steady").asBoolean()
                                 && report.age().compareTo(Report.EVERY.plus(RECENT)) < 0);
-        return calm ? slow : read(instances, true, context);
+        return calm ? slow : read(status, instances, true, context);
     }
 
-    private static Members read(List<ChildInstance> instances, boolean often, Context context) {
+    private static Members read(Status status, List<ChildInstance> instances, boolean often, Context context) {
         return new Members(
+                status.systemId(),
                 instances,
                 instances.stream()
                         .flatMap(one -> Report.of(one, often, context).stream())
@@ -55,16 +56,23 @@ record Members(List<ChildInstance> instances, List<Report> reports) {
                 .toList();
     }
 
+    /** Returns the instances that a member's name leads to. Clients must not reach another database's data. */
+    List<ChildInstance> named(int index) {
+        return report(index).filter(report -> report.hasOtherData(systemId)).isPresent() ? List.of() : at(index);
+    }
+
     List<ChildInstance> withRole(List<Status.Member> described, String... roles) {
         return described.stream()
                 .filter(member -> member.is(roles))
-                .flatMap(member -> at(member.index()).stream())
+                .flatMap(member -> named(member.index()).stream())
                 .toList();
     }
 
     /** A former primary may not know yet that it is none. */
     Optional<Report> primary() {
-        return reports.stream().filter(report -> report.timeline() > 0).max(Comparator.comparingInt(Report::timeline));
+        return reports.stream()
+                .filter(report -> report.timeline() > 0 && !report.hasOtherData(systemId))
+                .max(Comparator.comparingInt(Report::timeline));
     }
 
     /** Returns the standby that has every commit. */

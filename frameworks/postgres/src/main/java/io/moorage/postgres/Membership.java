@@ -14,7 +14,10 @@ import java.util.stream.IntStream;
 record Membership(Postgres postgres, Members members, Context context) {
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    /** A member that has not reported may have the data, so all must be known to be empty. */
+    /**
+     * A member that has not reported may have the data, so all must be known to be empty. Commits wait for a standby from the start,
+     * because a restored database already has the applications' logins.
+     */
     void found(int count) {
         boolean empty = IntStream.range(0, count)
                 .allMatch(index -> members.report(index)
@@ -25,7 +28,7 @@ record Membership(Postgres postgres, Members members, Context context) {
         if (empty) {
             members.report(0)
                     .orElseThrow()
-                    .order(context, order("found").set("config", Settings.shared(postgres, false)));
+                    .order(context, order("found").set("config", Settings.shared(postgres, count > 1)));
         }
     }
 

@@ -19,6 +19,9 @@ import org.pf4j.Extension;
 @Extension
 public final class PostgresOperator extends Operator<Postgres, Status> {
     static final String KIND = "postgres";
+    static final String MAJOR_UPGRADE = """
+        Major versions cannot share data. Run a second database with the new version, stop the writers, copy the data with \
+        'pg_dump OLD_URL | psql NEW_URL', and give the applications the new URL.""";
 
     private static final String SWITCHOVER = "switchover";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -78,6 +81,8 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
                     .filter(planned -> complete || planned.reason() != ChildInstance.Reason.UPDATE);
             if (switchover.isPresent() || stop.isPresent() || current.index() >= postgres.instances()) {
                 membership.switchOver(current);
+            } else if (service.ready() && current.json().path("needsRestart").asBoolean()) {
+                context.note("A parameter needs another restart to take effect. Run 'moor restart'.");
             }
         });
 
@@ -91,6 +96,7 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
                 systemId,
                 primary.map(report -> report.json().path("version").asInt()).orElse(status.version()),
                 switchesUser,
+                !configured,
                 described,
                 switchover,
                 systemId.isEmpty() ? List.of() : faults(described, context),
@@ -103,7 +109,10 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
 
     /** One member stops at a time, and the primary only as a standby. A member that does not work may stop to be repaired. */
     @Override
-    protected List<ChildInstance> allowStops(List<ChildInstance> waiting, Status status, Context context) {
+    protected List<ChildInstance> allowStops(List<ChildInstance> all, Status status, Context context) {
+        var waiting = all.stream()
+                .filter(one -> !status.configuring() || one.stop().orElseThrow().reason() != ChildInstance.Reason.UPDATE)
+                .toList();
         var members = Members.of(status, context);
         int count = status.members().size();
         boolean writable = members.sync().isPresent();
@@ -137,10 +146,10 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
     private static void requireSameVersion(Postgres postgres, Status status, Context context) {
         int wanted = postgres.version().orElse(status.version());
         if (context.trial() && status.version() > 0 && wanted != status.version()) {
-            throw new RejectedException(409, """
-                    Cannot change postgres '%s' from version %d to %d: major versions cannot share data. Run a second database with \
-                    the new version, stop the writers, copy the data with 'pg_dump OLD_URL | psql NEW_URL', and give the \
-                    applications the new URL.""".formatted(context.id(), status.version(), wanted));
+            throw new RejectedException(
+                    409,
+                    "Cannot change postgres '%s' from version %d to %d. %s"
+                            .formatted(context.id(), status.version(), wanted, MAJOR_UPGRADE));
         }
     }
 
@@ -152,7 +161,7 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
         context.publish("replicas", MemberService.PORT, replicas.isEmpty() ? primary : replicas);
         for (int index = 0; index < MemberService.MEMBERS_MAX; index++) {
             var name = "m" + index;
-            var own = members.at(index);
+            var own = members.named(index);
             context.publish(name, MemberService.PORT, own);
             MemberService.PORTS.forEach((portName, port) -> context.publishPort(name, port, own, portName));
         }
@@ -187,8 +196,8 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
         if (described.stream()
                 .allMatch(member -> !member.is(Status.Member.PRIMARY)
                         && context.now().isAfter(member.since().plus(PATIENCE)))) {
-            faults.add(
-                    "There is no primary. It needs most members, among them the last primary or its synchronous standby.");
+            faults.add("There is no primary. It needs most members, among them the last primary or its synchronous standby."
+                    + " If their volumes are gone, restore a backup.");
         }
         for (var member : described) {
             if (member.is(Status.Member.LOST)) {

@@ -59,6 +59,10 @@ record Report(int index, ChildInstance instance, JsonNode json, Duration age) {
                 && json.at("/voters/" + other.index()).asText().equals(other.name());
     }
 
+    boolean hasOtherData(String systemId) {
+        return !systemId.isEmpty() && !systemId().isEmpty() && !systemId().equals(systemId);
+    }
+
     /** Returns what a person must fix before the member can work. */
     Optional<String> problem(String systemId) {
         var missing = json.path("missing").asText();
@@ -66,15 +70,16 @@ record Report(int index, ChildInstance instance, JsonNode json, Duration age) {
         if (!missing.isEmpty()) {
             problem = "It lacks " + missing
                     + ". Install that on the agent or in the image; Debian's packages are postgresql,"
-                    + " patroni, python3-etcd, etcd-server, openssl and curl.";
-        } else if (!systemId.isEmpty() && !systemId().isEmpty() && !systemId().equals(systemId)) {
+                    + " patroni, python3-etcd, etcd-server, openssl and curl."
+                    + (systemId.isEmpty() || !missing.contains("PostgreSQL") ? "" : " " + PostgresOperator.MAJOR_UPGRADE);
+        } else if (hasOtherData(systemId)) {
             problem =
                     "Its volume has another database. If you do not need that, use 'moor volume recover --empty --force'.";
         } else if (!systemId.isEmpty() && json.path("root").asBoolean()) {
             problem =
                     "It would run as root, unlike the members before it. Exclude its agent with 'constraints', or give the image a USER.";
         }
-        var sentence = "Member %d on %s cannot run. %.500s".formatted(index, instance.host(), problem);
+        var sentence = "Member %d on %s cannot run. %.800s".formatted(index, instance.host(), problem);
         return problem.isEmpty() ? Optional.empty() : Optional.of(sentence);
     }
 }

@@ -9,19 +9,21 @@ import java.util.Optional;
  *
  * @param systemId PostgreSQL's identifier of the data; empty until there has been a primary
  * @param switchesUser whether the members would run as root, which PostgreSQL refuses
+ * @param configuring whether etcd lacks the settings that members must start with
  * @param members by index. They outnumber {@code instances} until the others have left etcd.
  */
 public record Status(
         String systemId,
         int version,
         boolean switchesUser,
+        boolean configuring,
         List<Member> members,
         Optional<Switchover> switchover,
         List<String> faults,
         Credentials.State credentials,
         Backups.State backups) {
     static final Status FIRST = new Status(
-            "", 0, false, List.of(), Optional.empty(), List.of(), Credentials.State.FIRST, Backups.State.FIRST);
+            "", 0, false, false, List.of(), Optional.empty(), List.of(), Credentials.State.FIRST, Backups.State.FIRST);
 
     /**
      * One member.

@@ -16,7 +16,7 @@ generation=$(head -1 "$PGDATA/moorage-generation" 2>/dev/null)
 # The file has the last error of this subcommand, for 'status'.
 fail() { echo "$*" | tee "$state/error-$command" >&2; exit 1; }
 utc() { date -u -d "@$1" +%FT%TZ; }
-query() { sh member.sh sql -qAt -F ' ' "$@"; }
+query() { PGOPTIONS='-c search_path=pg_catalog' sh member.sh sql -qAt -F ' ' "$@"; }
 is_primary() { [ "$(query -c 'select pg_is_in_recovery()' 2>/dev/null)" = f ]; }
 
 # request METHOD PATH [CURL FLAGS]: sets $code, and leaves the response in $tmp/body.
@@ -44,6 +44,12 @@ read_mark() {
   [ -z "$last" ] || { request GET "/$last?$2" || refused "Cannot read '$last'"; read -r until commit <"$tmp/body"; }
 }
 
+# A full volume would stop all members at once, so the oldest segment is then given up. A new base backup follows the gap.
+is_crowded() {
+  [ $(($(find "$PGDATA/pg_wal/archive_status" -name '*.ready' | wc -l) * 16)) -gt $((VOLUME_MIB / 2)) ] ||
+    [ "$(df -m --output=avail "$PGDATA" | tail -1)" -lt 128 ]
+}
+
 # Standbys archive too, so the log outlives the primary's host. They leave the first attempt to the primary.
 archive() {
   [ -n "$generation" ] || exit 1
@@ -54,7 +60,7 @@ archive() {
   fi
   nice gzip -1 <"$file" >"$tmp/file" || fail "Cannot compress '$2'."
   request PUT "/$name?replace=false" -T "$tmp/file" && return
-  [ "$code" = 409 ] && request GET "/$name" || refused "Cannot store '$2'"
+  [ "$code" = 409 ] && request GET "/$name" || { (refused "Cannot store '$2'"); is_crowded; exit; }
   gzip -d <"$tmp/body" | cmp -s - "$file" || fail "Cannot store '$2': the store has it with other content."
 }
 
@@ -79,7 +85,7 @@ mark() {
 }
 
 base() {
-  start=$(date +%s) segment=$(query -c 'select right(pg_walfile_name(pg_current_wal_lsn()), 16)') || exit
+  start=$(date +%s) segment=$(query -c 'select right(pg_walfile_name(pg_current_wal_lsn()), 16)') || fail "The primary does not respond."
   { "$PGBIN/pg_basebackup" -w -D - -F tar -X none -c fast --no-manifest 2>"$tmp/error" && touch "$tmp/complete"; } | nice gzip -1 |
     SHELL=/bin/sh split -b 64M -a 5 --filter='sh backup.sh part "$FILE"' - "data-$generation-$start-" || fail "$(cat "$state/error-part")"
   [ -e "$tmp/complete" ] || fail "pg_basebackup failed: $(tail -1 "$tmp/error")"

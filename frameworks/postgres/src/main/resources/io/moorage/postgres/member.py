@@ -193,8 +193,12 @@ class Member:
         members = self.etcd.member("list")["members"]
         self.save(voters={one["peerURLs"][0][len("https://m")]: one.get("name", "") for one in members if not one.get("isLearner")})
         if "patroni" not in self.children:
+            if keys.get("initialize") == "" and not os.path.exists(PGDATA + "/moorage-generation"):  # The founding was interrupted.
+                shutil.rmtree(PGDATA, ignore_errors=True)
+                return self.etcd.call("/v3/kv/deleterange", dict(key=encode(KEYS + "initialize")))
             self.configure(listen, first=own.get("bootstrap") if "initialize" not in keys else None)
-            self.start("patroni", "patroni", self.run + "/patroni.yaml")
+            python = read(shutil.which("patroni")).splitlines()[0].removeprefix("#!").split()
+            self.start("patroni", *python, "lease.py", self.run + "/patroni.yaml")
         self.start("backup", "sh", "backup.sh", "loop")
         state = json.loads(keys.get("members/" + own["name"], "{}"))
         if state.get("xlog_location") != self.position[0]:
@@ -219,7 +223,7 @@ class Member:
             written = json.loads(keys.get("members/" + self.own["name"], "{}")).get("xlog_location", 0)
             lag = {name: max(0, written - one.get("xlog_location", 0)) for name, one in standbys.items() if one.get("state") == "running"}
             report.update(timeline=status["timeline"], sync=synchronous or "", lag=lag, config=json.loads(keys.get("config", "{}")))
-            report["steady"] = keys.get("failover", "{}") == "{}"
+            report.update(steady=keys.get("failover", "{}") == "{}", needsRestart=status.get("pending_restart", False))
         for learner in [one for one in members if one.get("isLearner") and one.get("name")]:
             with contextlib.suppress(*ERRORS):  # It has not caught up yet.
                 self.etcd.member("promote", ID=learner["ID"])
