@@ -111,18 +111,19 @@ class PostgresSurvivalTest {
     void shouldLoseNoCommitAndNeverHaveTwoPrimaries() throws Exception {
         var random = new Random(Long.getLong("moorage.test.postgresSeed", 1));
         var faults = HostFault.values();
+        var report = awaitReady();
         for (int round = 0; round < ROUNDS; round++) {
             var fault = faults[round % faults.length];
             // Each fault hits the primary first, and later any member.
             var role = round < faults.length
                     ? "primary"
                     : List.of("primary", "primary", "sync", "replica").get(random.nextInt(4));
-            var host = hostOf(role);
+            var host = hostOf(role, report);
             var began = Instant.now();
 
             inject(fault, host, began);
 
-            awaitReady();
+            report = awaitReady();
             var pause = recorder.awaitCommit(began);
             System.out.printf(
                     "Round %d: %s, %s on %s. Writes paused for %.1f s; %d commits are there after %d s.%n",
@@ -139,7 +140,7 @@ class PostgresSurvivalTest {
     @Test
     @Order(3)
     void shouldFailOverWhileNoMasterRuns() throws Exception {
-        var host = hostOf("primary");
+        var host = hostOf("primary", awaitReady());
         cluster.masters().forEach(master -> cluster.server(master).killHard());
         var began = Instant.now();
         recorder.awaitCommit(began);
@@ -151,8 +152,7 @@ class PostgresSurvivalTest {
                 recorder.awaitCommit(began).toMillis() / 1000.0);
         cluster.restart(
                 Stream.concat(cluster.masters().stream(), Stream.of(host)).toArray(TestHost[]::new));
-        awaitReady();
-        assertThat(hostOf("primary")).isNotEqualTo(host);
+        assertThat(hostOf("primary", awaitReady())).isNotEqualTo(host);
         recorder.verify();
     }
 
@@ -194,7 +194,9 @@ class PostgresSurvivalTest {
         }
     }
 
-    private static JsonNode report() {
+    /** Each request costs a TLS handshake, and the hosts share two cores. */
+    private static JsonNode report() throws InterruptedException {
+        Thread.sleep(Duration.ofSeconds(1));
         return api.read("/moorage/v1/workloads/postgres/shop/db");
     }
 
@@ -217,6 +219,7 @@ class PostgresSurvivalTest {
 
     /** The report can lag behind a fault, so the primary itself must confirm it. */
     private static JsonNode awaitReady() {
+        Outages.AWAIT_LONG.until("the database is ready", PostgresSurvivalTest::report, PostgresSurvivalTest::isReady);
         cluster.team()
                 .await(
                         "moor postgres psql db -- -Atq -U postgres -c \"select 'streaming ' || count(*) from pg_stat_replication where state = 'streaming' and reply_time > now() - interval '11s'\"",
@@ -225,8 +228,8 @@ class PostgresSurvivalTest {
                 "the database is ready", PostgresSurvivalTest::report, PostgresSurvivalTest::isReady);
     }
 
-    private static TestHost hostOf(String role) {
-        var member = members(awaitReady())
+    private static TestHost hostOf(String role, JsonNode report) {
+        var member = members(report)
                 .filter(one -> one.path("role").asText().equals(role))
                 .findFirst()
                 .orElseThrow();

@@ -157,7 +157,11 @@ class PostgresTest {
         create(3);
         var before = tasks();
 
+        members.ignored.add("configure");
         define("'mem': '2GiB', 'parameters': {'max_connections': 200}");
+        pass(Duration.ofSeconds(20));
+        assertThat(tasks()).as("a member would start with the former settings").isEqualTo(before);
+        members.ignored.clear();
         requireWorking(2);
         until(() -> Collections.disjoint(before, tasks()));
         awaitMembers(3);
@@ -229,6 +233,27 @@ class PostgresTest {
         until(() -> !recoveries.isEmpty());
 
         assertThat(recoveries).containsOnly("/moorage/v1/named-volumes/postgres.shop.db-0/recover");
+    }
+
+    @Test
+    void shouldRequireAStandbyFromTheFirstCommit() {
+        members.ignored.add("configure");
+
+        define("'instances': 3");
+
+        until(() -> members.orders.contains("found 0"));
+        assertThat(strict()).isTrue();
+    }
+
+    @Test
+    void shouldNotFollowThePrimaryOfAnotherDatabase() {
+        create(3);
+
+        members.reports.put(1, "{\"name\": \"m1_x\", \"systemId\": \"another\", \"timeline\": 9}");
+
+        until(() -> report().path("message").asText().contains("Its volume has another database."));
+        assertThat(roles().getFirst()).isEqualTo("primary");
+        assertThat(report().toString()).contains("shop/db/m0").doesNotContain("shop/db/m1");
     }
 
     @Test

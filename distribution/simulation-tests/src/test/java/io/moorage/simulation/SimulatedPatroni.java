@@ -34,6 +34,9 @@ final class SimulatedPatroni {
     /** Reports that replace the members' own. */
     final Map<Integer, String> reports = new HashMap<>();
 
+    /** The orders that the members do not follow yet. */
+    final Set<String> ignored = new HashSet<>();
+
     int primary = -1;
     ObjectNode config = JsonText.object();
 
@@ -121,6 +124,9 @@ final class SimulatedPatroni {
     private void follow(int index, JsonNode order) {
         var verb = order.path("order").asText();
         int other = order.path("index").asInt();
+        if (ignored.contains(verb)) {
+            return;
+        }
         if (verb.equals("found") && !names.containsKey(index)) {
             config = order.withObjectProperty("config");
             primary = index;
