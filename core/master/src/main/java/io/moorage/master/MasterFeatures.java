@@ -195,6 +195,7 @@ final class MasterFeatures {
     private final Secrets secrets;
     private final AutomaticCertificates automaticCertificates;
     private final Bundles bundles;
+    private final ArchiveUploads archives;
     private final Optional<AutomaticBackups> backups;
     private final boolean hasStore;
     private final StoreConversion conversion;
@@ -380,7 +381,8 @@ final class MasterFeatures {
                 Stream.of(Optional.of(bundles), archive, backups, Optional.of(snapshots), Optional.of(checkpoints))
                         .<StoreArea>flatMap(Optional::stream)
                         .toList());
-        plugins.storeArchivesWith(new ArchiveUploads(bundles)::store);
+        archives = new ArchiveUploads(bundles);
+        plugins.storeArchivesWith(archives::store);
         agents.links().readBundlesWith(bundles::read);
         agents.links().storeImagesWith(new BuiltImages(context, bundles, grants)::store);
         publication = config.zooKeeper()
@@ -612,7 +614,7 @@ final class MasterFeatures {
                 new UsageReportRoutes(
                         context, links.usage(), chronicle.evictions(), usage.store(), usageReports, workloads),
                 new ExplainRoutes(context),
-                new BundleRoutes(context, bundles, storeGate, taskFiles),
+                new BundleRoutes(context, bundles, archives, storeGate, taskFiles),
                 storeGate,
                 new SnapshotGate(snapshots, storeThreads),
                 new PeerStoreRoutes(stores.defaultStore(), storeThreads, snapshots),

@@ -127,7 +127,7 @@ final class ArchiveReading {
             }
             text.append(chunk.get().output());
             if (chunk.get().output().endsWith("\n") && text.length() <= REQUEST_BYTES_MAX) {
-                var request = Api.json(new Outcome(0, text.toString(), "", context.now()));
+                var request = new Outcome(0, text.toString(), "", context.now()).json();
                 return request.path("parts").isEmpty()
                         ? failed(job, "The result of its job has no parts.")
                         : new Progress(Optional.of(request), false, "", Optional.of(job));
@@ -182,7 +182,7 @@ final class ArchiveReading {
         if (definition.archive().isEmpty() || part.isMissingNode()) {
             return "";
         }
-        var places = Api.json(refusal)
+        var places = refusal.json()
                 .path("details")
                 .valueStream()
                 .map(detail -> line(part, detail.path("path").asText()))

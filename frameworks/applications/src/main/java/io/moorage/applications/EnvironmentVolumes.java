@@ -75,7 +75,7 @@ final class EnvironmentVolumes {
         }
         var cannot = "Cannot copy the files of '%s'".formatted(original);
         require(directories.get(), cannot);
-        if (Api.json(directories.get())
+        if (directories.get().json()
                 .path("directories")
                 .valueStream()
                 .noneMatch(one -> one.path("name").asText().equals(name)
@@ -113,7 +113,7 @@ final class EnvironmentVolumes {
             return true;
         }
         var body =
-                JsonText.object().put("from", Api.json(found.get()).path("id").asText());
+                JsonText.object().put("from", found.get().json().path("id").asText());
         var created = context.call("POST", VOLUMES + "/" + name + "/create", Map.of("role", role.value()), body);
         created.ifPresent(outcome -> require(outcome, "Cannot copy the volume '%s'".formatted(original)));
         return created.isPresent();
@@ -139,7 +139,7 @@ final class EnvironmentVolumes {
                 left.add("Listing its volumes. " + list.map(Outcome::error).orElse(""));
                 continue;
             }
-            for (var volume : Api.json(list.get()).path("items")) {
+            for (var volume : list.get().json().path("items")) {
                 if (volume.path("role").asText().equals(role)
                         && !volume.path("state").asText().equals("DESTROYED")) {
                     var name = volume.path("name").asText();
@@ -155,7 +155,7 @@ final class EnvironmentVolumes {
             left.add("Listing its files in the store. "
                     + directories.map(Outcome::error).orElse(""));
         } else {
-            for (var directory : Api.json(directories.get()).path("directories")) {
+            for (var directory : directories.get().json().path("directories")) {
                 var role = directory.path("role").asText();
                 if (roles.contains(role)) {
                     var name = directory.path("name").asText();

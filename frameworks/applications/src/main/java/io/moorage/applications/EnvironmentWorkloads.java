@@ -28,7 +28,7 @@ final class EnvironmentWorkloads {
                     Duration.ofSeconds(1));
             done &= list.isPresent();
             for (var item : list.filter(Outcome::succeeded)
-                    .map(Api::json)
+                    .map(Outcome::json)
                     .orElseGet(JsonText::object)
                     .path("items")) {
                 var name = item.path("kind").asText() + "/"

@@ -153,7 +153,7 @@ final class PreparationJobs {
             var cause = context.call(
                             "GET", IoCall.CallApi.PATH + "explain/fit", query, JsonText.object(), CHECK_FIT_EVERY)
                     .filter(Outcome::succeeded)
-                    .flatMap(outcome -> Api.json(outcome).optional("cause"));
+                    .flatMap(outcome -> outcome.json().optional("cause"));
             if (cause.isPresent()) {
                 throw failure("Its job fits on no agent. " + cause.get().asText());
             }
@@ -183,7 +183,7 @@ final class PreparationJobs {
         }
 
         Optional<JsonNode> callForJson(String method, String path, Map<String, String> query, JsonNode body) {
-            return succeeded(call(method, path, query, body)).map(Api::json);
+            return succeeded(call(method, path, query, body)).map(Outcome::json);
         }
 
         private Optional<Outcome> succeeded(Optional<Outcome> outcome) {

@@ -147,7 +147,7 @@ final class ReleaseRun {
             return waiting("Validating.");
         }
         outcomes.forEach((part, outcome) -> {
-            var response = Api.json(outcome.orElseThrow());
+            var response = outcome.orElseThrow().json();
             var facts = checked.putObject(part.name())
                     .put("role", response.path("role").asText(context.role().value()));
             VolumeUses.of(response.path("after"))
@@ -166,7 +166,7 @@ final class ReleaseRun {
                         .filter(Changes::isPart)
                         .isEmpty())
                 .flatMap(check ->
-                        check.getValue().flatMap(outcome -> Api.json(outcome).optional("before")).stream())
+                        check.getValue().flatMap(outcome -> outcome.json().optional("before")).stream())
                 .map(ObjectNode.class::cast)
                 .map(complete -> BundledFields.find(complete.path("kind").asText())
                         .map(table -> table.shorten(complete))

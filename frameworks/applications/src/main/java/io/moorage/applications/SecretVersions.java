@@ -102,7 +102,7 @@ final class SecretVersions {
     }
 
     private static Optional<JsonNode> find(Outcome list, Role role, String name) {
-        return Api.json(list)
+        return list.json()
                 .path("secrets")
                 .valueStream()
                 .filter(secret -> secret.path("name").asText().equals(name)

@@ -147,7 +147,7 @@ final class Update {
         var outcome = context.call(
                 "GET", "/moorage/v1/workloads/" + name.replaceFirst(":", "/"), Map.of(), JsonText.object(), POLL);
         var state = outcome.map(found ->
-                        found.succeeded() ? Api.json(found).path("state").asText() : "FAILED")
+                        found.succeeded() ? found.json().path("state").asText() : "FAILED")
                 .orElse("");
         if (state.equals("READY") || state.equals("SUCCEEDED")) {
             return Optional.empty();

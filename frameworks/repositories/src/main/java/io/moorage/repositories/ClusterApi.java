@@ -40,7 +40,7 @@ record ClusterApi(Context context) {
                         WAITS_EVERY)
                 .stream()
                 .flatMap(outcome ->
-                        GitClient.json(outcome.output()).path("waiting").valueStream())
+                        outcome.json().path("waiting").valueStream())
                 .filter(wait -> wait.path("message").asText().contains("does not exist"))
                 .map(wait -> wait.path("name").asText())
                 .sorted();
@@ -85,7 +85,7 @@ record ClusterApi(Context context) {
         return all(reports)
                 .map(outcomes -> outcomes.stream()
                         .flatMap(outcome ->
-                                GitClient.json(outcome.output()).path("details").valueStream())
+                                outcome.json().path("details").valueStream())
                         .filter(detail -> detail.path("label").asText().equals("URL"))
                         .map(detail -> detail.path("text").asText())
                         .toList());
@@ -113,7 +113,7 @@ record ClusterApi(Context context) {
                         "secrets",
                         Map.of("role", listed.value()),
                         JsonText.object().put("for", role.value()))
-                .flatMap(list -> all(GitClient.json(list.output())
+                .flatMap(list -> all(list.json()
                         .path("secrets")
                         .valueStream()
                         .map(secret ->
@@ -134,7 +134,7 @@ record ClusterApi(Context context) {
 
     private Optional<JsonNode> follow(String path, Map<String, String> query) {
         return context.call("GET", IoCall.CallApi.PATH + path, query, JsonText.object(), REFRESH)
-                .map(outcome -> GitClient.json(outcome.output()));
+                .map(Outcome::json);
     }
 
     private Optional<Outcome> call(String method, String path, Map<String, String> query, JsonNode body) {

@@ -208,7 +208,7 @@ final class Pipeline {
         }
         var lines = (printed.get() + "\n").split("\n", 3);
         return target.withFiles(
-                GitClient.json(stored.get().output()).path("id").asText(), Sentences.credit(lines[0], lines[1]));
+                stored.get().json().path("id").asText(), Sentences.credit(lines[0], lines[1]));
     }
 
     private Target test() {
