@@ -76,6 +76,11 @@ final class ChildFeed {
         ids.stream().map(ChildMessage::relative).filter(entries::containsKey).forEach(changed::add);
     }
 
+    /** Returns the report of a watched child that has not changed since it was read. */
+    Optional<ChildReport> unchanged(String id) {
+        return last(id).filter(any -> !changed.contains(id));
+    }
+
     void allChanged() {
         byPosition.values().forEach(report -> changed.add(report.id()));
     }

@@ -73,9 +73,7 @@ final class ChildRequests {
         var message = mapper.read(json, ChildMessage.class);
         if (message.type() == ChildMessage.Type.WATCH || message.type() == ChildMessage.Type.POLL) {
             ownEvent = true;
-            feeds.computeIfAbsent(
-                            reader.kind() + "/" + reader.ownerKind(),
-                            key -> new ChildFeed(turn.entropy().hex(), reader, mapper))
+            feeds.computeIfAbsent(feedKey(reader), key -> new ChildFeed(turn.entropy().hex(), reader, mapper))
                     .handle(turn, requested.requestId(), message);
             return Optional.empty();
         }
@@ -94,11 +92,19 @@ final class ChildRequests {
         return Optional.empty();
     }
 
+    private static String feedKey(ChildReader reader) {
+        return reader.kind() + "/" + reader.ownerKind();
+    }
+
     /** The master asks this before it runs an operator's command in a task. */
-    private static Response confirmTask(Turn turn, ChildReader reader, Call call) {
+    private Response confirmTask(Turn turn, ChildReader reader, Call call) {
         var task = call.parameter("task").orElse("");
-        return reader.read(turn, call.parameter("child").orElse("")).instances().stream()
-                        .anyMatch(instance -> instance.task().value().equals(task))
+        var child = call.parameter("child").orElse("");
+        var report = Optional.ofNullable(feeds.get(feedKey(reader)))
+                .flatMap(feed -> feed.unchanged(child))
+                .filter(known -> !known.revision().isEmpty())
+                .orElseGet(() -> reader.read(turn, child));
+        return report.instances().stream().anyMatch(instance -> instance.task().value().equals(task))
                 ? Answer.empty(204)
                 : Answer.message(404, "Task '%.200s' does not run in a child of the operator.".formatted(task));
     }

@@ -96,7 +96,6 @@ public final class Backups {
 
     /** Adds to the definition of the members' service. */
     static void configure(Postgres postgres, Context context, ObjectNode member) {
-        MemberService.addScript(member, "backup.sh");
         member.put("token", TokenScope.ENGINE.word())
                 .withObjectProperty("env")
                 .put(TaskToken.STORE_VARIABLE, directory(context.id()))

@@ -54,7 +54,6 @@ public final class Credentials {
     }
 
     static void configure(ObjectNode service) {
-        MemberService.addScript(service, "logins.sh");
         service.withObjectProperty("files")
                 .put(
                         "actions/" + PSQL,

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The definition of the service whose instances are the members. */
@@ -22,6 +23,10 @@ final class MemberService {
 
     /** The ports of etcd and Patroni, which accept only the members' certificates. */
     static final SortedMap<String, Integer> PORTS = new TreeMap<>(Map.of("etcd", 2379, "peer", 2380, "api", 8008));
+
+    private static final SortedMap<String, String> SCRIPTS = new TreeMap<>(
+            Stream.of("member.sh", "member.py", "lease.py", "backup.sh", "logins.sh")
+                    .collect(Collectors.toMap(name -> name, MemberService::resource)));
 
     private MemberService() {}
 
@@ -101,22 +106,15 @@ final class MemberService {
         files.putObject("parameters.json")
                 .put("text", Settings.parameters(postgres).toString())
                 .put("template", false);
-        addScript(service, "member.sh");
-        addScript(service, "member.py");
-        addScript(service, "lease.py");
+        SCRIPTS.forEach((name, text) -> files.putObject(name).put("text", text).put("template", false));
         Backups.configure(postgres, context, service);
         Credentials.configure(service);
         return service;
     }
 
-    /** Puts one of this package's resources into the sandbox. */
-    static void addScript(ObjectNode service, String name) {
+    private static String resource(String name) {
         try (var in = Objects.requireNonNull(MemberService.class.getResourceAsStream(name))) {
-            var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            service.withObjectProperty("files")
-                    .putObject(name)
-                    .put("text", text)
-                    .put("template", false);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
