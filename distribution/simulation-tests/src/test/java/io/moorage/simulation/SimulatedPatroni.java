@@ -85,6 +85,8 @@ final class SimulatedPatroni {
         if (command.getLast().equals("report")) {
             return new CommandResult(
                     0, reports.getOrDefault(index, report(index).toString()));
+        } else if (command.contains("logins.sh")) {
+            return new CommandResult(0, "app_1 " + command.getLast());
         } else if (command.contains("order")) {
             follow(index, new SimulatedResponse(200, command.getLast()).json());
         }
