@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
 /** Serves a {@link ForwardingTable}. A new table affects only new and waiting connections. */
 final class Forwarder {
     private static final User UNKNOWN_USER = new User(-1);
+    private static final int LOOPS_MAX = 4;
 
     private final SocketSteering steering = new SocketSteering();
     private final RecentCallers recent = new RecentCallers();
@@ -31,6 +34,7 @@ final class Forwarder {
     private final Map<Network, NamespaceListener> networks = new HashMap<>();
     private final Map<Endpoint, Instances> instances = new ConcurrentHashMap<>();
     private final Set<Traffic> connections = ConcurrentHashMap.newKeySet();
+    private final List<RelayLoop> loops = new ArrayList<>();
     private final Consumer<String> log;
     private final ConnectionLedger ledger = new ConnectionLedger(System.nanoTime());
     private volatile ForwardingTable table;
@@ -44,6 +48,17 @@ final class Forwarder {
             recent.record(steering.endpoints());
         } catch (IOException e) {
             log.accept("Cannot identify clients that close at once: " + e.getMessage() + ".");
+        }
+        while (loops.size() < Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, LOOPS_MAX)) {
+            loops.add(new RelayLoop());
+            // Its connections would hang, whereas the agent replaces a forwarder that has exited.
+            Thread.ofPlatform()
+                    .daemon()
+                    .uncaughtExceptionHandler((thread, failure) -> {
+                        log.accept("Cannot relay connections: " + failure + ".");
+                        Runtime.getRuntime().halt(1);
+                    })
+                    .start(loops.getLast()::run);
         }
         apply(first);
         Thread.ofPlatform().daemon().start(() -> host.accept(client -> admit(client, Optional.empty())));
@@ -143,13 +158,14 @@ final class Forwarder {
         connections.add(traffic);
         int otherPort = route.equals(virtual) ? 0 : virtual.port();
         var queue = table.queues().get(route);
+        var loop = loops.get(ThreadLocalRandom.current().nextInt(loops.size()));
         try {
             if (queue == null) {
-                Relay.run(client, instancesOf(route).connect(traffic, table.marked(), otherPort), traffic);
+                loop.relay(client, instancesOf(route).connect(traffic, table.marked(), otherPort), traffic);
             } else {
                 try (var entry = ledger.add(queue.service())) {
                     var queued = new QueuedConnection(client, queue, entry, otherPort);
-                    Relay.run(client, queued.connect(() -> current(caller, route), traffic), traffic);
+                    loop.relay(client, queued.connect(() -> current(caller, route), traffic), traffic);
                 }
             }
         } catch (IOException | InterruptedException e) {

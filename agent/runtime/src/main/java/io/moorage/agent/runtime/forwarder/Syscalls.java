@@ -15,6 +15,8 @@ final class Syscalls {
     }
 
     private static final short POLLRDHUP = 0x2000;
+    private static final int IPPROTO_TCP = 6;
+    private static final int TCP_INFO = 11;
 
     private Syscalls() {}
 
@@ -37,6 +39,8 @@ final class Syscalls {
 
     static native int setsockopt(int fd, int level, int option, int[] value, int length);
 
+    static native int getsockopt(int fd, int level, int option, byte[] value, int[] length);
+
     static native long send(int fd, byte[] buffer, long length, int flags);
 
     static native long recv(int fd, byte[] buffer, long length, int flags);
@@ -58,6 +62,13 @@ final class Syscalls {
     static boolean peerHasEnded(Channel socket) throws IOException {
         var request = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder());
         return poll(request.putInt(descriptor(socket)).putShort(POLLRDHUP).array(), 1, 0) > 0;
+    }
+
+    /** Returns how often in a row a TCP socket has sent its data again, which is the third byte of {@code tcp_info}. */
+    static int retransmissions(Channel socket) throws IOException {
+        var info = new byte[3];
+        checked(getsockopt(descriptor(socket), IPPROTO_TCP, TCP_INFO, info, new int[] {info.length}), "inspect a socket");
+        return Byte.toUnsignedInt(info[2]);
     }
 
     /** Needs {@code --add-exports java.base/sun.nio.ch}. */

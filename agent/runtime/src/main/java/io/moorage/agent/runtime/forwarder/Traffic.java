@@ -22,6 +22,10 @@ final class Traffic {
         awaitsResponse = fromClient;
     }
 
+    boolean awaitsResponse() {
+        return awaitsResponse;
+    }
+
     Optional<ForwardingTable.Endpoint> busyInstance() {
         return instance.filter(any -> awaitsResponse || System.nanoTime() - atNanos < QUIET.toNanos());
     }

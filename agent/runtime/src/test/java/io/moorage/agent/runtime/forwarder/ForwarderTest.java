@@ -12,6 +12,7 @@ import io.moorage.agent.runtime.forwarder.ForwardingTable.Queue;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.User;
 import io.moorage.testing.Await;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -129,6 +130,36 @@ class ForwarderTest {
         }
 
         assertThatThrownBy(() -> readAll(client)).hasMessageContaining("reset");
+    }
+
+    @Test
+    void shouldResetTheClientsOfASilentHostButNotThoseOfASlowInstance() throws Exception {
+        run("sh", "-ec", "ip address add 10.9.9.1/32 dev lo; ip route add local 10.9.9.9 dev lo src 10.9.9.1");
+        var slow = listen("127.0.0.1", 0);
+        serve("red", endpoint(slow));
+        var uploader = connect(DB);
+        var upload = CompletableFuture.runAsync(() -> send(uploader, new byte[64 << 20]));
+        SOCKETS.add(slow.accept());
+        var unread = (Socket) SOCKETS.getLast();
+        var lost = listen("0.0.0.0", 0);
+        serve("red", new Endpoint("10.9.9.9", lost.getLocalPort()));
+        var idle = connect(DB);
+        var asking = connect(DB);
+        SOCKETS.addAll(List.of(lost.accept(), lost.accept()));
+
+        run("sh", "-ec", """
+                ip link add near type veth peer name far; ip link set near up; ip link set far up
+                ip neighbor add 10.9.9.9 lladdr 02:00:00:00:00:09 dev near
+                ip route add 10.9.9.9 dev near; ip route delete local 10.9.9.9""");
+        asking.getOutputStream().write(1);
+
+        for (var client : List.of(idle, asking)) {
+            client.setSoTimeout(2 * TIMEOUT_MILLIS);
+            assertThatThrownBy(() -> readAll(client)).hasMessageContaining("reset");
+        }
+        assertThat(unread.getInputStream().transferTo(OutputStream.nullOutputStream()))
+                .isEqualTo(64 << 20);
+        upload.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Test
