@@ -61,11 +61,10 @@ class GuidesTest {
 
     @Tag("full")
     @Tag("scenarios")
-    @Tag("postgres")
-    @Tag("restic")
+    @Tag("patroni")
     @ParameterizedTest
     @ValueSource(strings = "database")
-    void shouldCompleteAGuideWithSnapshots(String name) throws IOException {
+    void shouldCompleteAGuideWithADatabase(String name) throws IOException {
         follow(name);
     }
 
