@@ -55,9 +55,8 @@ postgresql:
     archive_command: nice gzip -1 <%p >$top/archive/%f.gz && sync $top/archive/%f.gz
 END
 
-# Linux shares the CPUs by session, so each server gets its own, as it does in a member.
-setsid etcd --name "$own" --data-dir etcd --pre-vote --logger zap --log-level error \
+etcd --name "$own" --data-dir etcd --pre-vote --logger zap --log-level error \
   --initial-cluster "$(for one; do echo "$one=https://$one:2380"; done | paste -sd, -)" \
   --{listen,advertise}-client-urls="https://$own:2379" --{listen,initial-advertise}-peer-urls="https://$own:2380" \
   --{,peer-}{cert,trusted-ca}-file="$cert" --{,peer-}key-file="$key" --{,peer-}client-cert-auth >etcd.log 2>&1 &
-setsid patroni patroni.yaml >patroni.log 2>&1 &
+patroni patroni.yaml >patroni.log 2>&1 &

@@ -1,10 +1,11 @@
-"""Runs pgbench on both databases in turn, and then keeps writing to both. It appends rates and the times of commits to files in out/."""
-import glob, os, re, subprocess, threading, time
+"""Keeps writing to both databases, and runs pgbench instead while out/pgbench exists. It appends its figures to files in out/."""
+import contextlib, glob, multiprocessing, os, re, signal, subprocess, time
 import psycopg2
 
 URLS = {"moorage": os.environ["DATABASE_URL"], "by-hand": os.environ["BY_HAND_URL"]}
 PGBENCH = max(glob.glob("/usr/lib/postgresql/*/bin/pgbench"))
-ROUNDS = 9
+ROUNDS = 7
+Process = multiprocessing.get_context("fork").Process
 
 
 def record(file, value):
@@ -12,30 +13,48 @@ def record(file, value):
         print(value, file=out)
 
 
-def pgbench(side, flags):
-    return subprocess.check_output([PGBENCH, *flags.split(), URLS[side]], text=True)
+def query(side, sql):
+    with contextlib.closing(psycopg2.connect(URLS[side])) as db, db, db.cursor() as cursor:
+        cursor.execute(sql)
+        return cursor.description and cursor.fetchone()
+
+
+def write(side):
+    with contextlib.suppress(psycopg2.Error):
+        db = psycopg2.connect(URLS[side])
+        db.autocommit = True
+        while not os.path.exists("out/pgbench"):
+            signal.alarm(5)  # A lost host closes no connection, and keepalives only reach the forwarder of service names.
+            db.cursor().execute("insert into commits values (now())")
+            record(side + ".commits", time.time())
+            time.sleep(0.05)
 
 
 def keep_writing(side):
     while True:
-        try:
-            # A lost host closes no connection.
-            db = psycopg2.connect(URLS[side], keepalives_idle=1, keepalives_interval=1, tcp_user_timeout=3000)
-            db.autocommit = True
-            while True:
-                db.cursor().execute("insert into pgbench_history (mtime) values (now())")
-                record(side + ".commits", time.time())
-                time.sleep(0.05)
-        except psycopg2.Error:
-            time.sleep(0.1)
+        if not os.path.exists("out/pgbench"):
+            session = Process(target=write, args=[side])
+            session.start()
+            session.join()
+        time.sleep(0.1)
+
+
+def pgbench(side, flags):
+    return subprocess.check_output([PGBENCH, *flags.split(), URLS[side]], text=True)
 
 
 for side in URLS:
-    pgbench(side, "--initialize --quiet --scale 10")
+    query(side, "create table commits (at timestamptz)")
+    Process(target=keep_writing, args=[side]).start()
+while not os.path.exists("out/pgbench"):
+    time.sleep(0.5)
+for side in URLS:
+    pgbench(side, "--initialize --quiet --scale 8")
+host, port = query("moorage", "select inet_server_addr(), inet_server_port()")
+URLS["moorage-by-address"] = re.sub("@[^/]*", f"@{host}:{port}", URLS["moorage"])
 for number in range(ROUNDS + 1):
-    for side in sorted(URLS, reverse=number % 2 == 0):
-        output = pgbench(side, "--no-vacuum --client 8 --time 5")
+    for side in (list(URLS) * 2)[number % 3:][:3]:
+        output = pgbench(side, "--no-vacuum --client 8 --time 4")
         if number > 0:  # The first round warms up, while the log of the initial data is archived.
             record(side + ".rates", re.search(r"tps = (\d+)", output)[1])
-for side in URLS:
-    threading.Thread(target=keep_writing, args=[side]).start()
+os.remove("out/pgbench")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,44 +40,53 @@ class PostgresBenchmark {
     @Test
     void shouldResumeWritesInBothDatabases(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         cluster = new MultiHostCluster(directory, 4);
+        var withoutAgents = List.of(cluster.masters().get(1), cluster.masters().get(2), cluster.spareHosts().getLast());
         try {
             // given
             cluster.addPolicy("protect_services", "{}");
             cluster.startWithOneMaster("--archive " + directory.resolve("store"));
-            var withoutAgents = List.of(cluster.masters().get(1), cluster.masters().get(2), cluster.spareHosts().getLast());
             var sides = List.of(startByHand(withoutAgents, directory.resolve("by-hand")), startMoorage());
             sides.forEach(this::awaitPrimary);
-
-            // when
             startClient(withoutAgents);
-            var medians = new ArrayList<Double>();
-            for (var side : sides) {
-                awaitCommit(side);
-                medians.add(print(side, "transactions per second", read(side, "rates")));
-            }
-            System.out.printf("Ratio of the rates: %.2f%n", medians.getLast() / medians.getFirst());
-            for (var side : sides) {
-                var pauses = new ArrayList<Double>();
-                for (int round = 0; round < SWITCHOVERS; round++) {
-                    var primary = awaitPrimary(side);
-                    double began = now();
-                    side.switchover().accept(primary);
-                    assertThat(awaitPrimary(side)).isNotEqualTo(primary);
-                    pauses.add(longestPause(side, began));
-                }
-                print(side, "seconds without writes in a switchover or drain", pauses);
-            }
+            sides.forEach(this::awaitCommit);
 
-            // then
+            // when, then
+            sides.forEach(this::measureSwitchovers);
+            measureRates();
             for (var side : sides) {
                 var primary = awaitPrimary(side);
+                awaitCommit(side);
                 double began = now();
                 cluster.isolate(primary);
                 cluster.signalAll(primary, "KILL");
-                print(side, "seconds without writes after the loss of a host", List.of(longestPause(side, began)));
+                print(side.name(), "seconds without writes after the loss of a host", List.of(longestPause(side, began)));
             }
         } finally {
             cluster.stop();
+            for (var host : withoutAgents) {
+                Await.eventually("the cgroup is removed", () -> Files.deleteIfExists(cgroup(host)) || !Files.exists(cgroup(host)));
+            }
+        }
+    }
+
+    private void measureSwitchovers(Side side) {
+        var pauses = new ArrayList<Double>();
+        for (int round = 0; round < SWITCHOVERS; round++) {
+            var primary = awaitPrimary(side);
+            double began = now();
+            side.switchover().accept(primary);
+            assertThat(awaitPrimary(side)).isNotEqualTo(primary);
+            pauses.add(longestPause(side, began));
+        }
+        print(side.name(), "seconds without writes in a switchover or drain", pauses);
+    }
+
+    private void measureRates() throws IOException {
+        var request = Files.createFile(cluster.shared().resolve("pgbench"));
+        Outages.AWAIT_LONG.until("the client has run pgbench", () -> !Files.exists(request));
+        double byHand = print("by-hand", "transactions per second", read("by-hand.rates"));
+        for (var name : List.of("moorage", "moorage-by-address")) {
+            System.out.printf("Ratio: %.2f%n", print(name, "transactions per second", read(name + ".rates")) / byHand);
         }
     }
 
@@ -102,7 +112,7 @@ class PostgresBenchmark {
         var first = hosts.getFirst().with("TOP", directory.toString());
         first.output("install -d -o postgres $TOP; cp %s $TOP".formatted(SCRIPTS.resolve("by-hand.sh").toAbsolutePath()));
         for (var host : hosts) {
-            host.output("HOME=%1$s setpriv --reuid postgres --regid postgres --init-groups bash %1$s/by-hand.sh %1$s %2$s %3$s"
+            host.with("GROUP", cgroup(host).toString()).output("mkdir -p $GROUP; echo $$ >$GROUP/cgroup.procs; " + "HOME=%1$s setpriv --reuid postgres --regid postgres --init-groups bash %1$s/by-hand.sh %1$s %2$s %3$s"
                     .formatted(directory, host.address(), addresses(hosts, " ")));
         }
         var members = "curl -sS --cacert $TOP/cert.pem --cert $TOP/cert.pem --key $TOP/key.pem https://%s:8008/cluster";
@@ -111,6 +121,12 @@ class PostgresBenchmark {
                 List.of("leader", "sync_standby", "replica"),
                 () -> Json.read(first.output(members.formatted(first.address()))).path("members"),
                 host -> first.output("patronictl -c $TOP/%s/patroni.yaml switchover --force".formatted(host.address())));
+    }
+
+    /** As under systemd, each member has a cgroup. Otherwise each connection would get the CPU share of a whole host of Moorage's. */
+    private static Path cgroup(TestHost host) {
+        var version1 = Path.of("/sys/fs/cgroup/cpu");
+        return (Files.exists(version1) ? version1 : Path.of("/sys/fs/cgroup")).resolve(host.namespace().getFileName());
     }
 
     private void startClient(List<TestHost> byHand) throws IOException {
@@ -153,7 +169,7 @@ class PostgresBenchmark {
     private List<Double> awaitCommit(Side side) {
         double after = now() + 1;
         return Outages.AWAIT_LONG.until(
-                "a commit in " + side.name(), () -> read(side, "commits"), all -> !all.isEmpty() && all.getLast() > after);
+                "a commit in " + side.name(), () -> read(side.name() + ".commits"), all -> !all.isEmpty() && all.getLast() > after);
     }
 
     private double longestPause(Side side, double since) {
@@ -165,15 +181,15 @@ class PostgresBenchmark {
                 .orElseThrow();
     }
 
-    private List<Double> read(Side side, String figure) throws IOException {
-        var file = cluster.shared().resolve(side.name() + "." + figure);
+    private List<Double> read(String name) throws IOException {
+        var file = cluster.shared().resolve(name);
         return Files.exists(file) ? Files.readAllLines(file).stream().map(Double::valueOf).toList() : List.of();
     }
 
     /** Returns the median. */
-    private static double print(Side side, String figure, List<Double> values) {
+    private static double print(String name, String figure, List<Double> values) {
         double median = values.stream().sorted().toList().get(values.size() / 2);
-        System.out.printf("%s, %s: %s, the median of %s%n", side.name(), figure, median, values);
+        System.out.printf("%s, %s: %s, the median of %s%n", name, figure, median, values);
         return median;
     }
 
