@@ -57,7 +57,9 @@ final class Settings {
                 .put("archive_timeout", "60s")
                 // Commits wait this long for a synchronous standby that has vanished.
                 .put("wal_sender_timeout", "10s")
-                .put("wal_receiver_timeout", "10s");
+                .put("wal_receiver_timeout", "10s")
+                // A new primary rejects a standby's first attempt, and commits wait for the second.
+                .put("wal_retrieve_retry_interval", "1s");
         // Docker's /dev/shm is too small for parallel queries.
         postgres.image().ifPresent(any -> parameters.put("dynamic_shared_memory_type", "sysv"));
         new TreeMap<>(postgres.parameters()).forEach((name, value) -> parameters.put(name, value.asText()));
