@@ -90,7 +90,8 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
                 .put("/moorage/v1/secrets/tls", Json.object().put("value", certificate))
                 .orFail("Cannot set the secret.", remedy);
         var app = Apps.withPort(Apps.service("backend", "serve", 1, 64)).put("routes", IngressServers.HOST);
-        app.putObject("proxy").put("certificate", "tls");
+        // wrk would count a redirect as a response.
+        app.putObject("proxy").put("certificate", "tls").put("redirect", false);
         new Apps(master.client()).create(app);
         await(
                 "The app",
