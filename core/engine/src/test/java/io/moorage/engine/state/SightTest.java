@@ -83,7 +83,7 @@ class SightTest {
         var whole = scene.state();
 
         // when
-        var seen = SightApplier.apply(whole, onlyIn(new Role("red")));
+        var seen = VisibleStateApplier.apply(whole, onlyIn(new Role("red")));
 
         // then
         assertThat(whole.toString()).contains("blue-framework", "blue-task", "blue-operator", "blue/team");
@@ -91,6 +91,6 @@ class SightTest {
                 .contains("red-framework", "red-task", "red-operator", "red/team")
                 .doesNotContain("blue");
         assertThat(seen.agents()).hasSameSizeAs(whole.agents());
-        assertThat(SightApplier.apply(whole, Sight.ALL)).isSameAs(whole);
+        assertThat(VisibleStateApplier.apply(whole, Sight.ALL)).isSameAs(whole);
     }
 }

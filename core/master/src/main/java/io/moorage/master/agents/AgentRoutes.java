@@ -14,7 +14,7 @@ import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.Sight;
-import io.moorage.engine.state.SightApplier;
+import io.moorage.engine.state.VisibleStateApplier;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.master.lists.AgentRow;
 import io.moorage.master.lists.Viewer;
@@ -116,7 +116,7 @@ final class AgentRoutes implements Feature {
 
     /** Filters only this agent, because filtering the whole state for a tenant visits every task. */
     private static JsonObject details(ClusterState state, AdmittedAgent agent, Sight sight) {
-        var live = state.live().agent(agent).map(known -> SightApplier.apply(state, known, sight));
+        var live = state.live().agent(agent).map(known -> VisibleStateApplier.apply(state, known, sight));
         var row = new AgentRow(new Viewer(state, sight), agent);
         return json(state, agent, live, sight.maintenance())
                 .mergeIn(new JsonObject(row.toJson().toString()))

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What the caller of one request may see. It follows the rules of {@code SightApplier} without copying the state. */
+/** What the caller of one request may see. It follows the rules of {@code VisibleStateApplier} without copying the state. */
 public final class Viewer {
     private final ClusterState state;
     private final Sight sight;

@@ -3,7 +3,7 @@ package io.moorage.master.loop;
 import io.moorage.api.Epoch;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
-import io.moorage.engine.state.SightApplier;
+import io.moorage.engine.state.VisibleStateApplier;
 import java.util.Optional;
 
 /**
@@ -28,7 +28,7 @@ public record Published(Optional<Epoch> epoch, long sequence, ClusterState state
 
     /** What somebody may see of it; itself if that is all. */
     public Published seenBy(Sight other) {
-        return other == Sight.ALL ? this : new Published(epoch, sequence, SightApplier.apply(state, other), other);
+        return other == Sight.ALL ? this : new Published(epoch, sequence, VisibleStateApplier.apply(state, other), other);
     }
 
     /** Whether this master leads and every admitted agent has reported its tasks since the election. */

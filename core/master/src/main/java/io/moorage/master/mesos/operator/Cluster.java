@@ -15,7 +15,7 @@ import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.state.Sight;
-import io.moorage.engine.state.SightApplier;
+import io.moorage.engine.state.VisibleStateApplier;
 import io.moorage.link.RunningExecutor;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.FrameworkPast;
@@ -84,7 +84,7 @@ final class Cluster {
             ClusterState state, AdmittedAgent admitted, List<MadeOffer> offers, Sight sight, Chronicle chronicle) {
         return state.live()
                 .agent(admitted)
-                .map(live -> SightApplier.apply(state, live, sight))
+                .map(live -> VisibleStateApplier.apply(state, live, sight))
                 .map(live -> new Agent(
                         admitted,
                         live,

@@ -6,7 +6,7 @@ import static io.moorage.wire.StatusMessages.id;
 import io.moorage.api.FrameworkId;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
-import io.moorage.engine.state.SightApplier;
+import io.moorage.engine.state.VisibleStateApplier;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.Happening;
 import io.moorage.master.mesos.FrameworkStreams;
@@ -101,7 +101,7 @@ final class SharedEvent {
     }
 
     private Optional<Message> framework(String type, String member, FrameworkId id, ClusterState told, Sight sight) {
-        var seen = SightApplier.apply(told, sight);
+        var seen = VisibleStateApplier.apply(told, sight);
         return Cluster.framework(seen, id, chronicle)
                 .map(framework -> event(type, member, "framework", ClusterMessages.toldFramework(seen, framework)));
     }

@@ -4,7 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
-import io.moorage.engine.state.SightApplier;
+import io.moorage.engine.state.VisibleStateApplier;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpException;
@@ -41,7 +41,7 @@ public record DrainPlanRoute(VolumeViews views) implements Feature {
                 .sorted(Comparator.comparing(planned -> planned.volume().name()))
                 .toList();
         var tasks = state.agent(id).stream()
-                .map(agent -> SightApplier.apply(state, agent, call.sight()))
+                .map(agent -> VisibleStateApplier.apply(state, agent, call.sight()))
                 .flatMap(agent -> agent.tasks().values().stream()
                         .filter(task -> !task.latest().terminal())
                         .map(task -> new DrainedTask(

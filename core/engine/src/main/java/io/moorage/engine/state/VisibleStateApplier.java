@@ -24,7 +24,7 @@ import org.pcollections.PMap;
  * Makes the state that somebody may see of one. Whatever is rendered of it holds nothing else, so that no page and no stream has to
  * remember to leave something out. What an agent's tasks hold together stays; what is offered to others is not shown as offered.
  */
-public final class SightApplier {
+public final class VisibleStateApplier {
     private final ClusterState state;
     private final Sight sight;
     private final Set<FrameworkId> frameworks = new HashSet<>();
@@ -32,7 +32,7 @@ public final class SightApplier {
     /** The frameworks that are visible only in the viewer's roles. */
     private final Set<FrameworkId> shared = new HashSet<>();
 
-    private SightApplier(ClusterState state, Sight sight) {
+    private VisibleStateApplier(ClusterState state, Sight sight) {
         this.state = state;
         this.sight = sight;
         state.decided().frameworks().values().stream()
@@ -53,12 +53,12 @@ public final class SightApplier {
 
     /** The same state for those who may see all. */
     public static ClusterState apply(ClusterState state, Sight sight) {
-        return sight == Sight.ALL ? state : new SightApplier(state, sight).seen();
+        return sight == Sight.ALL ? state : new VisibleStateApplier(state, sight).seen();
     }
 
     /** One agent alone, of that state. */
     public static LiveAgent apply(ClusterState state, LiveAgent agent, Sight sight) {
-        return sight == Sight.ALL ? agent : new SightApplier(state, sight).seen(agent);
+        return sight == Sight.ALL ? agent : new VisibleStateApplier(state, sight).seen(agent);
     }
 
     private ClusterState seen() {
