@@ -22,8 +22,11 @@ public record ImageUserFiles(ContainerConfig container, HostUser team) {
     private static final String MODE = "unix:mode";
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /** Files do not become writable for all, because programs such as MySQL ignore such a configuration. */
-    private static final String SHARE = "chmod -R a+rX . && find . -type d -exec chmod a+w {} +";
+    /**
+     * Files do not become writable for all, because programs such as MySQL ignore such a configuration. Root owns the mount points
+     * that the engine has created when the agent looked up a user's name, and chmod fails for those.
+     */
+    private static final String SHARE = "chmod -fR a+rX .; find . -type d ! -user 0 -exec chmod a+w {} +";
 
     public static ImageUserFiles of(ContainerConfig container) throws IOException {
         return new ImageUserFiles(
