@@ -201,6 +201,20 @@ class PostgresTest {
         assertThat(members.primary).isNotZero();
     }
 
+    @Test
+    void shouldMoveThePrimaryBeforeADrainWithoutASpareHost() {
+        define("'constraints': [['hostname', 'UNLIKE', 'd']]");
+        awaitMembers(3);
+        var task = members.task(0).orElseThrow();
+
+        cluster.drain(task.agent(), Duration.ofMinutes(3));
+        requireWorking(2);
+        until(() -> !tasks().contains(task.id()));
+
+        assertThat(members.primary).isNotZero();
+        assertThat(cluster.tasks()).hasSize(2);
+    }
+
     @Seeds(2)
     void shouldSwitchOverOnceAcrossFailovers() {
         create(3);

@@ -71,7 +71,7 @@ def certify(run):
                     "req -x509 -key ca.key -subj /CN=members -addext keyUsage=keyCertSign -days 36500 -out ca.pem",
                     "req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -subj /CN=postgres -out leaf.csr",
                     sign.format("cert"), sign.format("peer")):
-        subprocess.run(["openssl", *command.split()], cwd=run, check=True, capture_output=True)
+        subprocess.run(["openssl", *command.split()], cwd=run, check=True)
     os.remove(run + "/ca.der")
     os.remove(run + "/ca.key")
 
