@@ -183,6 +183,22 @@ class NamedVolumesTest extends FormatScenario {
     }
 
     @Test
+    void shouldStartElsewhereOnceTheVolumeOfAnUnreachableHolderIsEmptied() {
+        start(DB);
+        host.agentDown(A1);
+        pass(3);
+
+        volumes.report("orders", "RECOVERED", "Volume 'orders' starts again empty.");
+        volumes.set("orders", State.UNPLACED, A1);
+        pass(10);
+        assertThat(host.tasksOn(A2)).hasSize(1);
+
+        host.agentUp(A1);
+        pass(1);
+        assertThat(mounts()).containsExactly("orders@a2");
+    }
+
+    @Test
     void shouldNotStartBesideATaskThatWasKilledWhileUnreachable() {
         start(DB);
         host.agentDown(A1);

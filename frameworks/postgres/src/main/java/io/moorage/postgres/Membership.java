@@ -88,7 +88,7 @@ record Membership(Postgres postgres, Members members, Context context) {
         }
     }
 
-    /** The master refuses this for a volume whose agent is connected, and undoes it if the agent returns before another takes over. */
+    /** The master refuses this for a volume whose agent is connected. An agent that returns keeps its copy, unused. */
     private void emptyVolume(String name) {
         var path = IoCall.CallApi.PATH + "named-volumes/" + name;
         var role = Map.of("role", context.role().value());

@@ -73,7 +73,7 @@ public final class FakeVolumes {
         set(name, State.READY, holder);
     }
 
-    /** Changes a volume and leaves its tasks alone, as a recovery does. */
+    /** Changes a volume and leaves its tasks alone, as a recovery does. An unplaced volume ignores the holder. */
     public void set(String name, State state, AgentId holder) {
         entry(name).state = state;
         entry(name).holder = holder;
@@ -120,6 +120,13 @@ public final class FakeVolumes {
                                 mount.sizeMib(),
                                 mount.settings().orElse(VolumeSettings.DEFAULT),
                                 offer.agentId())));
+        mounts.stream()
+                .flatMap(mount -> Optional.ofNullable(volumes.get(mount.name())).stream())
+                .filter(volume -> volume.state == State.UNPLACED)
+                .forEach(volume -> {
+                    volume.state = State.READY;
+                    volume.holder = offer.agentId();
+                });
         return mounts.stream()
                 .allMatch(mount -> Optional.ofNullable(volumes.get(mount.name()))
                         .filter(volume -> volume.role.equals(offer.role())
@@ -244,7 +251,7 @@ public final class FakeVolumes {
                 volume.role,
                 name,
                 volume.state,
-                Optional.of(new ClusterVolume.Holder(agent.id, agent.host, agent.up)),
+                Optional.of(new ClusterVolume.Holder(agent.id, agent.host, agent.up)).filter(any -> volume.state != State.UNPLACED),
                 volume.sizeMib,
                 volume.settings,
                 volume.events,

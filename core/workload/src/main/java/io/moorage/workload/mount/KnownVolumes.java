@@ -120,11 +120,14 @@ public final class KnownVolumes {
         return Optional.ofNullable(byName.get(new VolumeKey(role, name)));
     }
 
-    /** Returns whether another agent than this one holds the volume. */
+    /** Returns whether another agent than this one holds the volume, or it starts again empty wherever its next task runs. */
     public boolean isElsewhere(VolumeKey key, AgentId agentId) {
         return find(key.role(), key.name())
-                .flatMap(ClusterVolume::holder)
-                .filter(holder -> !holder.agentId().equals(agentId))
+                .filter(volume -> volume.holder()
+                        .map(holder -> !holder.agentId().equals(agentId))
+                        .orElseGet(() -> volume.state() == ClusterVolume.State.UNPLACED
+                                && volume.events().stream()
+                                        .anyMatch(event -> event.kind().equals("RECOVERED"))))
                 .isPresent();
     }
 
