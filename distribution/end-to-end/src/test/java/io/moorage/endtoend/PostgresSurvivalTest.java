@@ -54,12 +54,12 @@ class PostgresSurvivalTest {
     private static CommitRecorder recorder;
 
     private enum HostFault {
+        DESTROYED,
         KILLED,
         PAUSED,
         PARTITIONED,
         DRAINED,
-        MASTER_KILLED,
-        DESTROYED
+        MASTER_KILLED
     }
 
     @BeforeAll
@@ -107,7 +107,7 @@ class PostgresSurvivalTest {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void shouldLoseNoCommitAndNeverHaveTwoPrimaries() throws Exception {
         var random = new Random(Long.getLong("moorage.test.postgresSeed", 1));
         var faults = HostFault.values();
@@ -138,7 +138,7 @@ class PostgresSurvivalTest {
     }
 
     @Test
-    @Order(3)
+    @Order(2)
     void shouldFailOverWhileNoMasterRuns() throws Exception {
         var host = hostOf("primary", awaitReady());
         cluster.masters().forEach(master -> cluster.server(master).killHard());

@@ -191,7 +191,7 @@ class NamedVolumesTest extends FormatScenario {
         volumes.report("orders", "RECOVERED", "Volume 'orders' starts again empty.");
         volumes.set("orders", State.UNPLACED, A1);
         pass(10);
-        assertThat(host.tasksOn(A2)).hasSize(1);
+        assertThat(host.tasksOn(A2)).as(this::explanation).hasSize(1);
 
         host.agentUp(A1);
         pass(1);

@@ -176,6 +176,7 @@ public final class FakeVolumes {
                 .flatMap(claim -> claim.writers().stream())
                 .forEach(given -> volume.many = given == VolumeClaim.Writers.MANY);
         var tasks = host.tasksOn(volume.holder).stream()
+                .filter(any -> volume.state != State.UNPLACED)
                 .flatMap(task -> task.info.volumes().stream()
                         .filter(mount -> mount.name().equals(name) && !mount.readOnly())
                         .flatMap(mount -> mount.writer().stream())
