@@ -40,6 +40,7 @@ class PostgresRestoreTest {
             team.output("moor postgres backup shop/db");
             assertThat(team.output("moor describe postgres:shop/db")).containsPattern("last backup .* ago");
 
+            disableAPasswordThatIsInUse();
             restoreToASecond();
             refuseWhatIsOutOfReach();
             copyIntoPreviews();
@@ -85,6 +86,26 @@ class PostgresRestoreTest {
         } finally {
             cluster.stop();
         }
+    }
+
+    private void disableAPasswordThatIsInUse() throws IOException {
+        Files.writeString(team.home().resolve("client.yaml"), """
+            moorage: 1
+            kind: service
+            id: shop/client
+            command: psql "$URL" -c 'select pg_sleep(600)'; sleep 600
+            env: {URL: {secret: postgres/shop/db/primary-url}}
+            """);
+        var sessions = psql("shop/db", "select $$sessions $$ || count(*) from pg_stat_activity where usename ~ $$app_$$");
+        team.output("moor run client.yaml");
+        team.await(sessions, "sessions 1");
+        team.output("moor postgres rotate shop/db");
+
+        assertThat(team.output("! moor postgres rotate shop/db --finish")).contains("still use the previous password");
+        team.output("moor postgres rotate shop/db --disconnect");
+
+        team.await(sessions, "sessions 0");
+        team.output("moor rm service:shop/client");
     }
 
     /** Rows arrive every 100 ms around the second, and have a time from just before and just after their commit. */
@@ -155,9 +176,16 @@ class PostgresRestoreTest {
                 "curl -s -H \"Authorization: Bearer $MOOR_TOKEN\" $MOOR_MASTER/moorage/v1/lists/problems",
                 "The archive has stalled");
 
+        // Half of the volume holds 32 segments.
+        sql("shop/db", "do $$ begin for i in 1..40 loop insert into ticks default values; perform pg_switch_wal(); end loop; end $$");
+        team.await(psql("shop/db", "select $$waiting $$ || count(*) from pg_ls_archive_statusdir() where name ~ $$ready$$"), "waiting 32");
+
         cluster.operator().output("moor settings set checkpoint-quota=10GiB");
 
         team.await("moor describe postgres:shop/db | grep -q stalled || echo resumed", "resumed");
+        team.output("moor postgres backup shop/db; moor postgres restore shop/db --as shop/resumed");
+        awaitRows("shop/resumed", "{1,2,4}");
+        team.output("moor rm postgres:shop/resumed");
     }
 
     private void restoreAfterRemoval() throws IOException {
