@@ -73,7 +73,8 @@ final class ChildRequests {
         var message = mapper.read(json, ChildMessage.class);
         if (message.type() == ChildMessage.Type.WATCH || message.type() == ChildMessage.Type.POLL) {
             ownEvent = true;
-            feeds.computeIfAbsent(feedKey(reader), key -> new ChildFeed(turn.entropy().hex(), reader, mapper))
+            feeds.computeIfAbsent(
+                            feedKey(reader), key -> new ChildFeed(turn.entropy().hex(), reader, mapper))
                     .handle(turn, requested.requestId(), message);
             return Optional.empty();
         }
@@ -104,7 +105,8 @@ final class ChildRequests {
                 .flatMap(feed -> feed.unchanged(child))
                 .filter(known -> !known.revision().isEmpty())
                 .orElseGet(() -> reader.read(turn, child));
-        return report.instances().stream().anyMatch(instance -> instance.task().value().equals(task))
+        return report.instances().stream()
+                        .anyMatch(instance -> instance.task().value().equals(task))
                 ? Answer.empty(204)
                 : Answer.message(404, "Task '%.200s' does not run in a child of the operator.".formatted(task));
     }

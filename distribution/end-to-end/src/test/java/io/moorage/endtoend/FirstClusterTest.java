@@ -116,7 +116,10 @@ class FirstClusterTest {
         laptop.output("moor postgres backup db");
         var described = type();
         var lost = hosts.stream()
-                .filter(host -> described.lines().anyMatch(line -> line.matches(" *m. +(%s|%s) +primary.*".formatted(host.name(), host.address()))))
+                .filter(host -> described
+                        .lines()
+                        .anyMatch(line ->
+                                line.matches(" *m. +(%s|%s) +primary.*".formatted(host.name(), host.address()))))
                 .findFirst()
                 .orElseThrow();
 

@@ -40,7 +40,10 @@ class PostgresBenchmark {
     @Test
     void shouldResumeWritesInBothDatabases(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         cluster = new MultiHostCluster(directory, 4);
-        var withoutAgents = List.of(cluster.masters().get(1), cluster.masters().get(2), cluster.spareHosts().getLast());
+        var withoutAgents = List.of(
+                cluster.masters().get(1),
+                cluster.masters().get(2),
+                cluster.spareHosts().getLast());
         try {
             // given
             cluster.addPolicy("protect_services", "{}");
@@ -59,12 +62,17 @@ class PostgresBenchmark {
                 double began = now();
                 cluster.isolate(primary);
                 cluster.signalAll(primary, "KILL");
-                print(side.name(), "seconds without writes after the loss of a host", List.of(longestPause(side, began)));
+                print(
+                        side.name(),
+                        "seconds without writes after the loss of a host",
+                        List.of(longestPause(side, began)));
             }
         } finally {
             cluster.stop();
             for (var host : withoutAgents) {
-                Await.eventually("the cgroup is removed", () -> Files.deleteIfExists(cgroup(host)) || !Files.exists(cgroup(host)));
+                Await.eventually(
+                        "the cgroup is removed",
+                        () -> Files.deleteIfExists(cgroup(host)) || !Files.exists(cgroup(host)));
             }
         }
     }
@@ -103,30 +111,42 @@ class PostgresBenchmark {
         return new Side(
                 "moorage",
                 List.of("primary", "sync", "replica"),
-                () -> Json.read(api.send(cluster.masters().getFirst(), "GET", "/moorage/v1/workloads/postgres/shop/db", "").body())
+                () -> Json.read(api.send(
+                                        cluster.masters().getFirst(),
+                                        "GET",
+                                        "/moorage/v1/workloads/postgres/shop/db",
+                                        "")
+                                .body())
                         .at("/status/members"),
-                host -> cluster.operator().output("moor drain %1$s --timeout 200; moor reactivate %1$s".formatted(host.name())));
+                host -> cluster.operator()
+                        .output("moor drain %1$s --timeout 200; moor reactivate %1$s".formatted(host.name())));
     }
 
     private static Side startByHand(List<TestHost> hosts, Path directory) {
         var first = hosts.getFirst().with("TOP", directory.toString());
-        first.output("install -d -o postgres $TOP; cp %s $TOP".formatted(SCRIPTS.resolve("by-hand.sh").toAbsolutePath()));
+        first.output("install -d -o postgres $TOP; cp %s $TOP"
+                .formatted(SCRIPTS.resolve("by-hand.sh").toAbsolutePath()));
         for (var host : hosts) {
-            host.with("GROUP", cgroup(host).toString()).output("mkdir -p $GROUP; echo $$ >$GROUP/cgroup.procs; " + "HOME=%1$s setpriv --reuid postgres --regid postgres --init-groups bash %1$s/by-hand.sh %1$s %2$s %3$s"
-                    .formatted(directory, host.address(), addresses(hosts, " ")));
+            host.with("GROUP", cgroup(host).toString())
+                    .output("mkdir -p $GROUP; echo $$ >$GROUP/cgroup.procs; "
+                            + "HOME=%1$s setpriv --reuid postgres --regid postgres --init-groups bash %1$s/by-hand.sh %1$s %2$s %3$s"
+                                    .formatted(directory, host.address(), addresses(hosts, " ")));
         }
         var members = "curl -sS --cacert $TOP/cert.pem --cert $TOP/cert.pem --key $TOP/key.pem https://%s:8008/cluster";
         return new Side(
                 "by-hand",
                 List.of("leader", "sync_standby", "replica"),
-                () -> Json.read(first.output(members.formatted(first.address()))).path("members"),
-                host -> first.output("patronictl -c $TOP/%s/patroni.yaml switchover --force".formatted(host.address())));
+                () -> Json.read(first.output(members.formatted(first.address())))
+                        .path("members"),
+                host -> first.output(
+                        "patronictl -c $TOP/%s/patroni.yaml switchover --force".formatted(host.address())));
     }
 
     /** As under systemd, each member has a cgroup. Otherwise each connection would get the CPU share of a whole host of Moorage's. */
     private static Path cgroup(TestHost host) {
         var version1 = Path.of("/sys/fs/cgroup/cpu");
-        return (Files.exists(version1) ? version1 : Path.of("/sys/fs/cgroup")).resolve(host.namespace().getFileName());
+        return (Files.exists(version1) ? version1 : Path.of("/sys/fs/cgroup"))
+                .resolve(host.namespace().getFileName());
     }
 
     private void startClient(List<TestHost> byHand) throws IOException {
@@ -149,13 +169,17 @@ class PostgresBenchmark {
 
     /** Waits until both standbys follow a primary, and returns the primary's host. */
     private TestHost awaitPrimary(Side side) {
-        var members = Outages.AWAIT_LONG.until(side.name() + " has all members", side.members(), all -> all.valueStream()
-                .filter(member -> member.path("state").asText("running").matches("running|streaming"))
-                .map(member -> member.path("role").asText())
-                .toList()
-                .containsAll(side.roles()));
+        var members = Outages.AWAIT_LONG.until(
+                side.name() + " has all members",
+                side.members(),
+                all -> all.valueStream()
+                        .filter(member -> member.path("state").asText("running").matches("running|streaming"))
+                        .map(member -> member.path("role").asText())
+                        .toList()
+                        .containsAll(side.roles()));
         var primary = members.valueStream()
-                .filter(member -> member.path("role").asText().equals(side.roles().getFirst()))
+                .filter(member ->
+                        member.path("role").asText().equals(side.roles().getFirst()))
                 .map(member -> member.path("host").asText())
                 .toList();
         return Stream.of(cluster.masters(), cluster.agents(), cluster.spareHosts())
@@ -169,7 +193,9 @@ class PostgresBenchmark {
     private List<Double> awaitCommit(Side side) {
         double after = now() + 1;
         return Outages.AWAIT_LONG.until(
-                "a commit in " + side.name(), () -> read(side.name() + ".commits"), all -> !all.isEmpty() && all.getLast() > after);
+                "a commit in " + side.name(),
+                () -> read(side.name() + ".commits"),
+                all -> !all.isEmpty() && all.getLast() > after);
     }
 
     private double longestPause(Side side, double since) {
@@ -183,7 +209,9 @@ class PostgresBenchmark {
 
     private List<Double> read(String name) throws IOException {
         var file = cluster.shared().resolve(name);
-        return Files.exists(file) ? Files.readAllLines(file).stream().map(Double::valueOf).toList() : List.of();
+        return Files.exists(file)
+                ? Files.readAllLines(file).stream().map(Double::valueOf).toList()
+                : List.of();
     }
 
     /** Returns the median. */

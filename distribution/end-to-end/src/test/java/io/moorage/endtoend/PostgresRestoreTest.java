@@ -96,7 +96,8 @@ class PostgresRestoreTest {
             command: psql "$URL" -c 'select pg_sleep(600)'; sleep 600
             env: {URL: {secret: postgres/shop/db/primary-url}}
             """);
-        var sessions = psql("shop/db", "select $$sessions $$ || count(*) from pg_stat_activity where usename ~ $$app_$$");
+        var sessions =
+                psql("shop/db", "select $$sessions $$ || count(*) from pg_stat_activity where usename ~ $$app_$$");
         team.output("moor run client.yaml");
         team.await(sessions, "sessions 1");
         team.output("moor postgres rotate shop/db");
@@ -177,8 +178,14 @@ class PostgresRestoreTest {
                 "The archive has stalled");
 
         // Half of the volume holds 32 segments.
-        sql("shop/db", "do $$ begin for i in 1..40 loop insert into ticks default values; perform pg_switch_wal(); end loop; end $$");
-        team.await(psql("shop/db", "select $$waiting $$ || count(*) from pg_ls_archive_statusdir() where name ~ $$ready$$"), "waiting 32");
+        sql(
+                "shop/db",
+                "do $$ begin for i in 1..40 loop insert into ticks default values; perform pg_switch_wal(); end loop; end $$");
+        team.await(
+                psql(
+                        "shop/db",
+                        "select $$waiting $$ || count(*) from pg_ls_archive_statusdir() where name ~ $$ready$$"),
+                "waiting 32");
 
         cluster.operator().output("moor settings set checkpoint-quota=10GiB");
 

@@ -3,6 +3,7 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.testing.Poller;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,6 +48,9 @@ class PostgresSurvivalTest {
             lostAfter: 45s
             constraints: [[hostname, UNLIKE, spare3]]
             """;
+
+    /** Each request costs a TLS handshake, and the hosts share two cores. */
+    private static final Poller AWAIT = Outages.AWAIT_LONG.pausingUpTo(Duration.ofSeconds(1));
 
     private static MultiHostCluster cluster;
     private static ClusterApi api;
@@ -175,7 +179,8 @@ class PostgresSurvivalTest {
                 cluster.heal();
             }
             case DRAINED ->
-                cluster.operator().output("moor drain %1$s --timeout 200; moor reactivate %1$s".formatted(host.name()));
+                cluster.operator()
+                        .output("moor drain %1$s --timeout 200; moor reactivate %1$s".formatted(agentOn(host)));
             case MASTER_KILLED -> {
                 // The new leader must finish a switchover, or leave it.
                 var leader = api.leader();
@@ -185,7 +190,7 @@ class PostgresSurvivalTest {
             case DESTROYED -> {
                 cluster.signalAll(host, "KILL");
                 host.output("mv .moor destroyed; rm -rf destroyed");
-                Outages.AWAIT_LONG.until(
+                AWAIT.until(
                         "the member is rebuilt elsewhere",
                         PostgresSurvivalTest::report,
                         report -> isReady(report) && members(report).noneMatch(member -> isOn(member, host)));
@@ -194,9 +199,20 @@ class PostgresSurvivalTest {
         }
     }
 
-    /** Each request costs a TLS handshake, and the hosts share two cores. */
-    private static JsonNode report() throws InterruptedException {
-        Thread.sleep(Duration.ofSeconds(1));
+    /** A replaced host has the name of its predecessors. */
+    private static String agentOn(TestHost host) {
+        var report = report();
+        var member = members(report).filter(one -> isOn(one, host)).findFirst().orElseThrow();
+        return report.path("tasks")
+                .valueStream()
+                .filter(task -> task.path("id").equals(member.path("task")))
+                .findFirst()
+                .orElseThrow()
+                .path("agentId")
+                .asText();
+    }
+
+    private static JsonNode report() {
         return api.read("/moorage/v1/workloads/postgres/shop/db");
     }
 
@@ -219,13 +235,12 @@ class PostgresSurvivalTest {
 
     /** The report can lag behind a fault, so the primary itself must confirm it. */
     private static JsonNode awaitReady() {
-        Outages.AWAIT_LONG.until("the database is ready", PostgresSurvivalTest::report, PostgresSurvivalTest::isReady);
+        AWAIT.until("the database is ready", PostgresSurvivalTest::report, PostgresSurvivalTest::isReady);
         cluster.team()
                 .await(
                         "moor postgres psql db -- -Atq -U postgres -c \"select 'streaming ' || count(*) from pg_stat_replication where state = 'streaming' and reply_time > now() - interval '11s'\"",
                         "streaming 2");
-        return Outages.AWAIT_LONG.until(
-                "the database is ready", PostgresSurvivalTest::report, PostgresSurvivalTest::isReady);
+        return AWAIT.until("the database is ready", PostgresSurvivalTest::report, PostgresSurvivalTest::isReady);
     }
 
     private static TestHost hostOf(String role, JsonNode report) {

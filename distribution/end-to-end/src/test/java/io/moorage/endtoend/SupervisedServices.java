@@ -37,8 +37,8 @@ final class SupervisedServices {
         services.put(host.name(), started);
         for (var service : result.required("services")) {
             var log = started.isEmpty() ? "moor" : "moor" + started.size();
-            started.add(host.with("SERVICE", service.required("command").asText())
-                    .start(log, wrapper + " " + SUPERVISOR));
+            started.add(
+                    host.with("SERVICE", service.required("command").asText()).start(log, wrapper + " " + SUPERVISOR));
         }
         return result;
     }

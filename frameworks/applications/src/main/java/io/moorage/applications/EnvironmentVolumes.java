@@ -75,7 +75,9 @@ final class EnvironmentVolumes {
         }
         var cannot = "Cannot copy the files of '%s'".formatted(original);
         require(directories.get(), cannot);
-        if (directories.get().json()
+        if (directories
+                .get()
+                .json()
                 .path("directories")
                 .valueStream()
                 .noneMatch(one -> one.path("name").asText().equals(name)
@@ -112,8 +114,7 @@ final class EnvironmentVolumes {
         if (own.get().succeeded() || found.isEmpty()) {
             return true;
         }
-        var body =
-                JsonText.object().put("from", found.get().json().path("id").asText());
+        var body = JsonText.object().put("from", found.get().json().path("id").asText());
         var created = context.call("POST", VOLUMES + "/" + name + "/create", Map.of("role", role.value()), body);
         created.ifPresent(outcome -> require(outcome, "Cannot copy the volume '%s'".formatted(original)));
         return created.isPresent();

@@ -146,8 +146,8 @@ final class Update {
     static Optional<Progress> awaitExternal(Context context, Part part, String name) {
         var outcome = context.call(
                 "GET", "/moorage/v1/workloads/" + name.replaceFirst(":", "/"), Map.of(), JsonText.object(), POLL);
-        var state = outcome.map(found ->
-                        found.succeeded() ? found.json().path("state").asText() : "FAILED")
+        var state = outcome.map(
+                        found -> found.succeeded() ? found.json().path("state").asText() : "FAILED")
                 .orElse("");
         if (state.equals("READY") || state.equals("SUCCEEDED")) {
             return Optional.empty();

@@ -101,7 +101,9 @@ public final class Backups {
                 .put(TaskToken.STORE_VARIABLE, directory(context.id()))
                 .put("BACKUP_EVERY", Long.toString(postgres.backups().every().toSeconds()))
                 .put("BACKUP_KEEP", Long.toString(postgres.backups().keep().toSeconds()))
-                .put("VOLUME_MIB", Long.toString(Units.mib(postgres.size()).orElseThrow().longValue()))
+                .put(
+                        "VOLUME_MIB",
+                        Long.toString(Units.mib(postgres.size()).orElseThrow().longValue()))
                 .put("RESTORE_SHARED", Environment.of(context.role()).isPresent() ? "yes" : "")
                 .put(
                         "RESTORE_FROM",
@@ -143,7 +145,8 @@ public final class Backups {
                 .valueStream()
                 .map(end -> Instant.ofEpochSecond(end.asLong()))
                 .toList();
-        return new State(ends.isEmpty() ? state.ends() : ends, request, alert(status, ends, postgres, context.now()), "");
+        return new State(
+                ends.isEmpty() ? state.ends() : ends, request, alert(status, ends, postgres, context.now()), "");
     }
 
     private static String alert(JsonNode status, List<Instant> ends, Postgres postgres, Instant now) {
@@ -152,8 +155,10 @@ public final class Backups {
                     + status.path("archiveError").asText();
         } else if (!status.path("error").asText().isEmpty()) {
             return "The base backup has failed. " + status.path("error").asText();
-        } else if (!ends.isEmpty() && now.isAfter(ends.getLast().plus(postgres.backups().every().multipliedBy(2)))) {
-            return "The last base backup is from %s, and its successor is overdue. See 'moor logs'.".formatted(ends.getLast());
+        } else if (!ends.isEmpty()
+                && now.isAfter(ends.getLast().plus(postgres.backups().every().multipliedBy(2)))) {
+            return "The last base backup is from %s, and its successor is overdue. See 'moor logs'."
+                    .formatted(ends.getLast());
         }
         return status.path("unrestored").asBoolean()
                 ? "The field 'restore' had no effect, because the volumes already had a database. Remove it, or restore under another ID."

@@ -33,7 +33,8 @@ public final class Credentials {
     static final List<Action> ACTIONS = List.of(
             declare(PSQL, "Run psql on the primary, as the database's owner. Its arguments follow '--'."),
             declare(ROTATE, "Put a new password into the URL's secret. The previous one works until --finish.")
-                    .withParameters(Field.flag(FINISH, "Only disable the previous password, if no connection uses it."),
+                    .withParameters(
+                            Field.flag(FINISH, "Only disable the previous password, if no connection uses it."),
                             Field.flag(DISCONNECT, "Only disable the previous password, and end its connections.")));
 
     /**
@@ -55,9 +56,7 @@ public final class Credentials {
 
     static void configure(ObjectNode service) {
         service.withObjectProperty("files")
-                .put(
-                        "actions/" + PSQL,
-                        "cd \"$MESOS_SANDBOX\" && exec sh member.sh sql -U app -d app \"$@\"");
+                .put("actions/" + PSQL, "cd \"$MESOS_SANDBOX\" && exec sh member.sh sql -U app -d app \"$@\"");
     }
 
     static boolean ready(State state) {
@@ -102,7 +101,9 @@ public final class Credentials {
             return state;
         }
         boolean done = outcome.get().succeeded();
-        if (request.isEmpty() ? !done : (outcome.get().exitCode() < 0 || outcome.get().exitCode() == TIMED_OUT)) {
+        if (request.isEmpty()
+                ? !done
+                : (outcome.get().exitCode() < 0 || outcome.get().exitCode() == TIMED_OUT)) {
             return later(context, state);
         }
         if (request.isPresent() && (!done || !verb.equals(ROTATE))) {
@@ -124,7 +125,8 @@ public final class Credentials {
                     .put("label", state.login().replaceFirst(".* ", ""))
                     .put("template", url.getValue());
             var path = IoCall.CallApi.PATH + "secrets/" + secrets + "/" + url.getKey();
-            var outcome = context.call("PUT", path, Map.of("role", context.role().value()), body);
+            var outcome =
+                    context.call("PUT", path, Map.of("role", context.role().value()), body);
             if (outcome.filter(Outcome::succeeded).isEmpty()) {
                 outcome.ifPresent(failed -> context.note("Cannot set the secret with the URL. " + failed.error()));
                 return outcome.isPresent() ? later(context, state) : state;

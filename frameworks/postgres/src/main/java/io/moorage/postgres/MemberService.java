@@ -24,8 +24,8 @@ final class MemberService {
     /** The ports of etcd and Patroni, which accept only the members' certificates. */
     static final SortedMap<String, Integer> PORTS = new TreeMap<>(Map.of("etcd", 2379, "peer", 2380, "api", 8008));
 
-    private static final SortedMap<String, String> SCRIPTS = new TreeMap<>(
-            Stream.of("member.sh", "member.py", "lease.py", "backup.sh", "logins.sh")
+    private static final SortedMap<String, String> SCRIPTS =
+            new TreeMap<>(Stream.of("member.sh", "member.py", "lease.py", "backup.sh", "logins.sh")
                     .collect(Collectors.toMap(name -> name, MemberService::resource)));
 
     private MemberService() {}

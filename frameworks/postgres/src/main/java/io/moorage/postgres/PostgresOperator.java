@@ -111,7 +111,8 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
     @Override
     protected List<ChildInstance> allowStops(List<ChildInstance> all, Status status, Context context) {
         var waiting = all.stream()
-                .filter(one -> !status.configuring() || one.stop().orElseThrow().reason() != ChildInstance.Reason.UPDATE)
+                .filter(one ->
+                        !status.configuring() || one.stop().orElseThrow().reason() != ChildInstance.Reason.UPDATE)
                 .toList();
         var members = Members.of(status, context);
         int count = status.members().size();
@@ -196,8 +197,9 @@ public final class PostgresOperator extends Operator<Postgres, Status> {
         if (described.stream()
                 .allMatch(member -> !member.is(Status.Member.PRIMARY)
                         && context.now().isAfter(member.since().plus(PATIENCE)))) {
-            faults.add("There is no primary. It needs most members, among them the last primary or its synchronous standby."
-                    + " If their volumes are gone, restore a backup.");
+            faults.add(
+                    "There is no primary. It needs most members, among them the last primary or its synchronous standby."
+                            + " If their volumes are gone, restore a backup.");
         }
         for (var member : described) {
             if (member.is(Status.Member.LOST)) {

@@ -71,7 +71,9 @@ record Report(int index, ChildInstance instance, JsonNode json, Duration age) {
             problem = "It lacks " + missing
                     + ". Install that on the agent or in the image; Debian's packages are postgresql,"
                     + " patroni, python3-etcd, etcd-server, openssl and curl."
-                    + (systemId.isEmpty() || !missing.contains("PostgreSQL") ? "" : " " + PostgresOperator.MAJOR_UPGRADE);
+                    + (systemId.isEmpty() || !missing.contains("PostgreSQL")
+                            ? ""
+                            : " " + PostgresOperator.MAJOR_UPGRADE);
         } else if (hasOtherData(systemId)) {
             problem =
                     "Its volume has another database. If you do not need that, use 'moor volume recover --empty --force'.";

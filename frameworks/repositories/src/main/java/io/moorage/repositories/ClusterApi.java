@@ -39,8 +39,7 @@ record ClusterApi(Context context) {
                         JsonText.object(),
                         WAITS_EVERY)
                 .stream()
-                .flatMap(outcome ->
-                        outcome.json().path("waiting").valueStream())
+                .flatMap(outcome -> outcome.json().path("waiting").valueStream())
                 .filter(wait -> wait.path("message").asText().contains("does not exist"))
                 .map(wait -> wait.path("name").asText())
                 .sorted();
@@ -84,8 +83,7 @@ record ClusterApi(Context context) {
                 .toList();
         return all(reports)
                 .map(outcomes -> outcomes.stream()
-                        .flatMap(outcome ->
-                                outcome.json().path("details").valueStream())
+                        .flatMap(outcome -> outcome.json().path("details").valueStream())
                         .filter(detail -> detail.path("label").asText().equals("URL"))
                         .map(detail -> detail.path("text").asText())
                         .toList());

@@ -207,8 +207,7 @@ final class Pipeline {
             return next(Phase.FAILED, stored.get().error() + " 'include' selects directories.");
         }
         var lines = (printed.get() + "\n").split("\n", 3);
-        return target.withFiles(
-                stored.get().json().path("id").asText(), Sentences.credit(lines[0], lines[1]));
+        return target.withFiles(stored.get().json().path("id").asText(), Sentences.credit(lines[0], lines[1]));
     }
 
     private Target test() {

@@ -252,7 +252,8 @@ public final class FakeVolumes {
                 volume.role,
                 name,
                 volume.state,
-                Optional.of(new ClusterVolume.Holder(agent.id, agent.host, agent.up)).filter(any -> volume.state != State.UNPLACED),
+                Optional.of(new ClusterVolume.Holder(agent.id, agent.host, agent.up))
+                        .filter(any -> volume.state != State.UNPLACED),
                 volume.sizeMib,
                 volume.settings,
                 volume.events,

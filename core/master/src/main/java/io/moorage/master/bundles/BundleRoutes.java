@@ -51,7 +51,8 @@ public final class BundleRoutes implements Feature {
     private final TaskFileSource files;
     private final ArchiveUploads archives;
 
-    public BundleRoutes(MasterContext master, Bundles bundles, ArchiveUploads archives, StoreGate gate, TaskFileSource files) {
+    public BundleRoutes(
+            MasterContext master, Bundles bundles, ArchiveUploads archives, StoreGate gate, TaskFileSource files) {
         this.archives = archives;
         this.files = files;
         this.gate = gate;

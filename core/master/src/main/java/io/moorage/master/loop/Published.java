@@ -28,7 +28,9 @@ public record Published(Optional<Epoch> epoch, long sequence, ClusterState state
 
     /** What somebody may see of it; itself if that is all. */
     public Published seenBy(Sight other) {
-        return other == Sight.ALL ? this : new Published(epoch, sequence, VisibleStateApplier.apply(state, other), other);
+        return other == Sight.ALL
+                ? this
+                : new Published(epoch, sequence, VisibleStateApplier.apply(state, other), other);
     }
 
     /** Whether this master leads and every admitted agent has reported its tasks since the election. */

@@ -67,7 +67,9 @@ final class Syscalls {
     /** Returns how often in a row a TCP socket has sent its data again, which is the third byte of {@code tcp_info}. */
     static int retransmissions(Channel socket) throws IOException {
         var info = new byte[3];
-        checked(getsockopt(descriptor(socket), IPPROTO_TCP, TCP_INFO, info, new int[] {info.length}), "inspect a socket");
+        checked(
+                getsockopt(descriptor(socket), IPPROTO_TCP, TCP_INFO, info, new int[] {info.length}),
+                "inspect a socket");
         return Byte.toUnsignedInt(info[2]);
     }
 
