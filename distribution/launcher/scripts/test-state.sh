@@ -19,6 +19,7 @@ GeneratedReferenceTest ^docs/reference/generated/
 ManualLengthTest    ^docs/
 MonitoringTest      ^docs/operate/monitoring[.]md
 GuidesTest          ^docs/guides/
+FirstClusterTest    ^docs/start/first-cluster[.]md
 DocumentedDefinitionsTest .
 ShippedDefinitionsTest .
 PluginTutorialsTest ^docs/extend/your-first-
