@@ -51,7 +51,7 @@ final class Relay {
                     ended = true;
                     to.shutdownOutput();
                 } else if (count > 0) {
-                    traffic.received(from == client);
+                    traffic.received(from.equals(client));
                     write(buffer.flip());
                 }
                 if (count < buffer.capacity()) {
@@ -105,8 +105,8 @@ final class Relay {
 
     /** Serves the socket of a key that is ready. */
     void advance(SelectionKey key, ByteBuffer buffer) {
-        var incoming = key.channel() == client ? requests : responses;
-        var outgoing = key.channel() == client ? responses : requests;
+        var incoming = key.channel().equals(client) ? requests : responses;
+        var outgoing = key.channel().equals(client) ? responses : requests;
         try {
             if (key.isWritable() && outgoing.unsent.hasRemaining()) {
                 outgoing.write(outgoing.unsent);
@@ -135,7 +135,7 @@ final class Relay {
     /** The kernel sends no keepalives while data is unacknowledged, and would retransmit that for a quarter of an hour. */
     void checkHost(SelectionKey key) {
         try {
-            if (key.channel() == instance
+            if (key.channel().equals(instance)
                     && traffic.awaitsResponse()
                     && Syscalls.retransmissions(instance) >= RETRANSMISSIONS_MAX) {
                 abort();
