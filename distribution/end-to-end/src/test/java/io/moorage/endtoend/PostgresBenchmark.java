@@ -132,12 +132,12 @@ class PostgresBenchmark {
                             + "HOME=%1$s setpriv --reuid postgres --regid postgres --init-groups bash %1$s/by-hand.sh %1$s %2$s %3$s"
                                     .formatted(directory, host.address(), addresses(hosts, " ")));
         }
-        var members = "curl -sS --cacert $TOP/cert.pem --cert $TOP/cert.pem --key $TOP/key.pem https://%s:8008/cluster";
+        var members = "curl -sS --cacert $TOP/cert.pem --cert $TOP/cert.pem --key $TOP/key.pem https://%s:8008/cluster"
+                .formatted(first.address());
         return new Side(
                 "by-hand",
                 List.of("leader", "sync_standby", "replica"),
-                () -> Json.read(first.output(members.formatted(first.address())))
-                        .path("members"),
+                () -> Json.read(first.output(members)).path("members"),
                 host -> first.output(
                         "patronictl -c $TOP/%s/patroni.yaml switchover --force".formatted(host.address())));
     }
