@@ -25,6 +25,7 @@
     <module>core/hosting</module>
     <module>agent/keeper</module>
     <module>agent/runtime</module>
+    <module>agent/docker</module>
     <module>plugins/plugin-testkit</module>
     <module>plugins/example-scheduler</module>
     <module>plugins/example-crew</module>

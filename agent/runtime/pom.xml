@@ -10,7 +10,7 @@
   </parent>
   <artifactId>moorage-agent-runtime</artifactId>
   <name>Moorage :: Agent runtime</name>
-  <description>Runs tasks as plain processes or Docker containers: isolation, health checks, resource detection.</description>
+  <description>Runs tasks as plain processes, and prepares them for every runtime: isolation, health checks, resource detection.</description>
 
   <dependencies>
     <dependency>
@@ -27,14 +27,6 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-trust</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.github.docker-java</groupId>
-      <artifactId>docker-java-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.docker-java</groupId>
-      <artifactId>docker-java-transport-zerodep</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
@@ -58,6 +50,12 @@
       <artifactId>moorage-testing</artifactId>
       <version>${project.version}</version>
       <classifier>fixtures</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-plugin-testkit</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

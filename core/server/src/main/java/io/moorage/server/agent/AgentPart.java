@@ -28,7 +28,6 @@ import io.moorage.agent.runtime.process.PrivateViews;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
 import io.moorage.agent.runtime.python.InstallContainer;
-import io.moorage.agent.runtime.reclaim.ReclaimSupport;
 import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Resources;

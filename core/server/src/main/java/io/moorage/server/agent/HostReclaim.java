@@ -3,7 +3,6 @@ package io.moorage.server.agent;
 import io.moorage.agent.daemon.reclaim.ReclaimHost;
 import io.moorage.agent.engine.EstimateReports;
 import io.moorage.agent.runtime.extension.ReclaimExtensions;
-import io.moorage.agent.runtime.reclaim.ReclaimSupport;
 import io.moorage.api.Resources;
 import io.moorage.api.reclaim.Eviction;
 import io.moorage.api.reclaim.Holdback;

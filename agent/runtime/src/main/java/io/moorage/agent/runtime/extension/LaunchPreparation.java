@@ -1,8 +1,7 @@
 package io.moorage.agent.runtime.extension;
 
 import io.moorage.agent.runtime.HostVolumes;
-import io.moorage.agent.runtime.docker.IsolatorOptions;
-import io.moorage.agent.runtime.docker.ParameterConflicts;
+import io.moorage.agent.runtime.isolation.ParameterConflicts;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.isolation.Launch;
@@ -138,7 +137,7 @@ final class LaunchPreparation {
             if (!isolation.execPrefix().isEmpty()) {
                 throw new IllegalArgumentException("a Docker task cannot have an exec prefix; use a command prefix");
             }
-            IsolatorOptions.validate(isolation.dockerOptions());
+            ParameterConflicts.validate(isolation.dockerOptions());
         }
     }
 

@@ -2,7 +2,6 @@ package io.moorage.agent.runtime.process;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.contract.Events;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
@@ -13,6 +12,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.testkit.runtime.Events;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.contract.ExecResult;
 import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.api.CommandInfo;
@@ -19,6 +18,7 @@ import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Mount;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.testing.Await;
+import io.moorage.testkit.runtime.ExecResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

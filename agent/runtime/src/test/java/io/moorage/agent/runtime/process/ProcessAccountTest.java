@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.contract.ExecResult;
 import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.agent.runtime.health.SandboxCommands;
@@ -14,6 +13,7 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.isolation.Mount;
 import io.moorage.testing.Await;
+import io.moorage.testkit.runtime.ExecResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

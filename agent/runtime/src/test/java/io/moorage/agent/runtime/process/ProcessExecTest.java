@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.agent.runtime.HandedOver;
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.contract.ExecResult;
 import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
@@ -19,6 +18,7 @@ import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.api.containerizer.ExecRequest;
+import io.moorage.testkit.runtime.ExecResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

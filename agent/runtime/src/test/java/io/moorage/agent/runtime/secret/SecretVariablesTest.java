@@ -3,8 +3,6 @@ package io.moorage.agent.runtime.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.contract.Events;
-import io.moorage.agent.runtime.contract.ExecResult;
 import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.files.FileUpdates;
@@ -21,6 +19,8 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.testkit.runtime.Events;
+import io.moorage.testkit.runtime.ExecResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

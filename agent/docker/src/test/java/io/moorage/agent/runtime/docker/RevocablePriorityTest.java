@@ -4,7 +4,6 @@ import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.moorage.agent.runtime.contract.ExecResult;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.ContainerReading;
@@ -23,6 +22,7 @@ import io.moorage.api.StatusReason;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.testing.Await;
+import io.moorage.testkit.runtime.ExecResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package io.moorage.agent.runtime.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.agent.runtime.contract.Events;
 import io.moorage.agent.runtime.docker.MockRegistry.Delay;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.api.AgentId;
@@ -17,6 +16,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.testing.Await;
+import io.moorage.testkit.runtime.Events;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.moorage.agent.runtime.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.BuildImageResultCallback;
-import io.moorage.agent.runtime.contract.Events;
 import io.moorage.agent.runtime.names.TaskNames;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
@@ -20,6 +19,7 @@ import io.moorage.api.TaskSettings;
 import io.moorage.api.TemporaryMount;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.testing.Await;
+import io.moorage.testkit.runtime.Events;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

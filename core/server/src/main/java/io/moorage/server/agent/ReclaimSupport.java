@@ -1,4 +1,4 @@
-package io.moorage.agent.runtime.reclaim;
+package io.moorage.server.agent;
 
 import io.moorage.agent.runtime.docker.DockerDiscovery;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
@@ -16,7 +16,7 @@ import java.util.function.LongFunction;
  * @param cgroups empty if the process runtime is disabled
  * @param docker empty if Docker is disabled
  */
-public record ReclaimSupport(Optional<CgroupIsolator> cgroups, Optional<DockerDiscovery> docker) {
+record ReclaimSupport(Optional<CgroupIsolator> cgroups, Optional<DockerDiscovery> docker) {
     /** Returns why idle priority cannot be enforced, with the fix. The result can change when a Docker engine starts. */
     public Optional<String> problem() {
         return cgroups.flatMap(CgroupIsolator::idleProblem).or(() -> docker.flatMap(this::dockerProblem));

@@ -4,43 +4,16 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Device;
 import com.github.dockerjava.api.model.DeviceRequest;
 import com.github.dockerjava.api.model.HostConfig;
+import io.moorage.agent.runtime.isolation.ParameterConflicts;
 import io.moorage.api.ContainerInfo.Parameter;
-import io.moorage.api.DockerOptions;
-import io.moorage.api.isolation.DockerLimits;
 import io.moorage.api.isolation.Preparation.Isolation;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Applies isolators' devices, command prefixes and Docker options.  */
-public final class IsolatorOptions {
-    /** Tasks request GPUs as a resource, so only isolators have this option. */
-    private static final String GPUS = "gpus";
-
-    /** The agent needs these before isolators run. */
-    private static final Set<String> ONLY_FOR_TASKS = Set.of("name", "network");
-
+final class IsolatorOptions {
     private IsolatorOptions() {}
-
-    /** Throws {@link IllegalArgumentException} if an option is unknown or malformed. */
-    public static void validate(List<Parameter> options) {
-        for (var option : options) {
-            var name = DockerOptions.name(option);
-            if (name.equals(GPUS) || option.equals(TenantBridge.OPTION)) {
-                continue;
-            }
-            if (!DockerOptions.names().contains(name)
-                    || ONLY_FOR_TASKS.contains(name)
-                    || DockerLimits.OPTIONS.contains(name)) {
-                throw new IllegalArgumentException(
-                        "unknown Docker option '%s'; see docs/extend/agent-extensions.md".formatted(name));
-            }
-            DockerOptions.problem(option).ifPresent(problem -> {
-                throw new IllegalArgumentException(problem);
-            });
-        }
-    }
 
     /** Returns the task's parameters followed by the remaining options, which therefore override them. */
     static List<Parameter> apply(Isolation isolation, List<Parameter> ofTask, HostConfig host) {
@@ -49,7 +22,7 @@ public final class IsolatorOptions {
                 .map(device -> new Device("rw", device.containerPath(), device.hostPath()))
                 .toList());
         var gpus = isolation.dockerOptions().stream()
-                .filter(option -> option.key().equals(GPUS))
+                .filter(option -> option.key().equals(ParameterConflicts.GPUS))
                 .map(Parameter::value)
                 .toList();
         if (!gpus.isEmpty()) {
@@ -60,7 +33,7 @@ public final class IsolatorOptions {
                                 .filter(parameter -> isolation.dockerOptions().stream()
                                         .noneMatch(option -> ParameterConflicts.replaces(option, parameter))),
                         isolation.dockerOptions().stream()
-                                .filter(option -> !option.key().equals(GPUS)))
+                                .filter(option -> !option.key().equals(ParameterConflicts.GPUS)))
                 .toList();
     }
 

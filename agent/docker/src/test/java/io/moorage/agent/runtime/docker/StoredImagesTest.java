@@ -2,7 +2,6 @@ package io.moorage.agent.runtime.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.agent.runtime.contract.Events;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.agent.runtime.fetch.FakeImageStore;
 import io.moorage.agent.runtime.names.TaskNames;
@@ -17,6 +16,7 @@ import io.moorage.api.bundle.StoredImage;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.testing.Await;
 import io.moorage.testing.SmallDocker;
+import io.moorage.testkit.runtime.Events;
 import io.moorage.trust.image.ImageConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

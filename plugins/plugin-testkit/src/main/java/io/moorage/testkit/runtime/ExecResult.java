@@ -1,6 +1,7 @@
-package io.moorage.agent.runtime.contract;
+package io.moorage.testkit.runtime;
 
 import io.moorage.api.ExitStatus;
+import io.moorage.api.Experimental;
 import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.api.containerizer.ExecRequest;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** What a command in a container printed, one character per byte, and how it exited. */
+@Experimental(since = "0.6")
 public record ExecResult(String stdout, String stderr, ExitStatus exit) {
     public static ExecRequest shell(String script, Optional<TerminalSize> terminal) {
         return new ExecRequest(List.of("/bin/sh", "-c", script), new TreeMap<>(), terminal);

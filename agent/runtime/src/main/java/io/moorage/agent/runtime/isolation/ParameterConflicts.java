@@ -1,8 +1,10 @@
-package io.moorage.agent.runtime.docker;
+package io.moorage.agent.runtime.isolation;
 
+import io.moorage.agent.runtime.Sandbox;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerInfo.Parameter;
 import io.moorage.api.DockerOptions;
+import io.moorage.api.isolation.DockerLimits;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Mount;
 import io.moorage.api.isolation.Preparation.Isolation;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,9 +22,41 @@ import java.util.stream.Stream;
  * parameters and so override most of them. These are the cases in which Docker does not let the last value win.
  */
 public final class ParameterConflicts {
+    /** Tasks request GPUs as a resource, so only isolators have this option. */
+    public static final String GPUS = "gpus";
+
+    /** The option with which an isolator requests the network of teams' containers. */
+    public static final Parameter TENANT_NETWORK = new Parameter("network", PortFilter.TENANT_BRIDGE);
+
+    /** The period of a container's CPU quota. */
+    public static final long CPU_PERIOD_MICROS = 100_000;
+
+    /** The agent needs these before isolators run. */
+    private static final Set<String> ONLY_FOR_TASKS = Set.of("name", "network");
+
+    private static final Pattern MOUNT_TARGET = Pattern.compile("(?:^|,)(?:\"(?:target|dst|destination)=((?:[^\"]|\"\")*)\"|(?:target|dst|destination)=([^,]*))");
     private static final String ALL = "ALL";
 
     private ParameterConflicts() {}
+
+    /** Throws {@link IllegalArgumentException} if an isolator's option is unknown or malformed. */
+    public static void validate(List<Parameter> options) {
+        for (var option : options) {
+            var name = DockerOptions.name(option);
+            if (name.equals(GPUS) || option.equals(TENANT_NETWORK)) {
+                continue;
+            }
+            if (!DockerOptions.names().contains(name)
+                    || ONLY_FOR_TASKS.contains(name)
+                    || DockerLimits.OPTIONS.contains(name)) {
+                throw new IllegalArgumentException(
+                        "unknown Docker option '%s'; see docs/extend/agent-extensions.md".formatted(name));
+            }
+            DockerOptions.problem(option).ifPresent(problem -> {
+                throw new IllegalArgumentException(problem);
+            });
+        }
+    }
 
     /**
      * Returns an error message with the first conflict.
@@ -45,7 +81,7 @@ public final class ParameterConflicts {
     }
 
     /** Returns whether an isolator's option replaces a parameter that Docker would otherwise prefer or add to it. */
-    static boolean replaces(Parameter option, Parameter parameter) {
+    public static boolean replaces(Parameter option, Parameter parameter) {
         return DockerOptions.name(option).equals(DockerOptions.name(parameter))
                 && switch (DockerOptions.name(option)) {
                     case "dns", "dns-search", "group-add" -> true;
@@ -90,12 +126,18 @@ public final class ParameterConflicts {
                         after.cpuThousandths(),
                         "CPU");
             case "cpu-period" ->
-                Long.parseLong(value) < ContainerCreation.CPU_PERIOD_MICROS
+                Long.parseLong(value) < CPU_PERIOD_MICROS
                         ? exceeds(Long.MAX_VALUE, before.cpuThousandths(), after.cpuThousandths(), "CPU")
                         : Optional.empty();
             case "tmpfs" -> covered(value.split(":", -1)[0], isolation.mounts());
             case "volume" -> covered(value.split(":", -1)[value.contains(":") ? 1 : 0], isolation.mounts());
-            case "mount" -> covered(String.valueOf(DriverVolume.parse(value).getTarget()), isolation.mounts());
+            case "mount" ->
+                MOUNT_TARGET
+                        .matcher(value)
+                        .results()
+                        .map(field -> field.group(1) == null ? field.group(2) : field.group(1).replace("\"\"", "\""))
+                        .flatMap(path -> covered(path, isolation.mounts()).stream())
+                        .findFirst();
             default -> Optional.empty();
         };
     }
@@ -110,14 +152,18 @@ public final class ParameterConflicts {
     }
 
     private static Optional<String> covered(String containerPath, List<Mount> mounts) {
-        var target = Path.of(ContainerMounts.target(containerPath));
+        var target = target(containerPath);
         return mounts.stream()
                 .filter(mount -> {
-                    var own = Path.of(ContainerMounts.target(mount.containerPath()));
+                    var own = target(mount.containerPath());
                     return mount.readOnly() ? target.startsWith(own) : target.equals(own);
                 })
                 .findFirst()
                 .map(mount -> "the isolator's mount at '%s'".formatted(mount.containerPath()));
+    }
+
+    private static Path target(String containerPath) {
+        return Path.of(Sandbox.IN_IMAGE).resolve(containerPath).normalize();
     }
 
     private static Stream<Parameter> options(Isolation isolation, String name) {

@@ -2,7 +2,6 @@ package io.moorage.agent.runtime.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.agent.runtime.contract.Events;
 import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
@@ -18,6 +17,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.testing.Await;
 import io.moorage.testing.Fault;
+import io.moorage.testkit.runtime.Events;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

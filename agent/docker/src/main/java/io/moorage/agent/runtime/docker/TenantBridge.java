@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.docker;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Network;
+import io.moorage.agent.runtime.isolation.ParameterConflicts;
 import io.moorage.api.ContainerInfo.Parameter;
 import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.isolation.Preparation.Isolation;
@@ -20,7 +21,7 @@ final class TenantBridge {
     private static final String NAME = PortFilter.TENANT_BRIDGE;
 
     /** The option with which an isolator requests the network. */
-    static final Parameter OPTION = new Parameter("network", NAME);
+    static final Parameter OPTION = ParameterConflicts.TENANT_NETWORK;
 
     private static final String MTU = "com.docker.network.driver.mtu";
     private static final Map<String, String> SETTINGS =

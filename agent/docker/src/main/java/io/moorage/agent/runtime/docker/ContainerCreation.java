@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.InternetProtocol;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.RestartPolicy;
+import io.moorage.agent.runtime.isolation.ParameterConflicts;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo.PortMapping;
 import io.moorage.api.DockerOptions;
@@ -33,7 +34,7 @@ final class ContainerCreation {
 
     private static final long SHM_BYTES_DEFAULT = 64L << 20;
 
-    static final long CPU_PERIOD_MICROS = 100_000;
+    static final long CPU_PERIOD_MICROS = ParameterConflicts.CPU_PERIOD_MICROS;
 
     private final DockerConfig config;
 

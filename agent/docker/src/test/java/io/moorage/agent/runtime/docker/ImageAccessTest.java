@@ -3,7 +3,6 @@ package io.moorage.agent.runtime.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.AuthConfig;
-import io.moorage.agent.runtime.contract.Events;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.agent.runtime.names.TaskNames;
 import io.moorage.api.Blob;
@@ -14,6 +13,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.tenancy.HostGrants;
+import io.moorage.testkit.runtime.Events;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

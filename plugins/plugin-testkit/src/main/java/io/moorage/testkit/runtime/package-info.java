@@ -1,0 +1,5 @@
+/** The contract test of task runtimes. */
+@NullMarked
+package io.moorage.testkit.runtime;
+
+import org.jspecify.annotations.NullMarked;
