@@ -34,6 +34,7 @@
     <module>plugins/licenses</module>
     <module>plugins/gpu</module>
     <module>plugins/cpuset</module>
+    <module>plugins/podman</module>
     <module>plugins/cni</module>
     <module>plugins/firewall</module>
     <module>plugins/mesh</module>

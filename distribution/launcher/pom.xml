@@ -142,6 +142,13 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-podman</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-cni</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -366,6 +373,13 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../plugins/cpuset/target</directory>
+                  <targetPath>agent</targetPath>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/podman/target</directory>
                   <targetPath>agent</targetPath>
                   <includes>
                     <include>*.zip</include>

@@ -43,6 +43,10 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-params</artifactId>
+    </dependency>
     <!-- Its checks of what every scheduler owes fail as tests do. -->
     <dependency>
       <groupId>org.assertj</groupId>

@@ -9,6 +9,7 @@ docker     | docker_answers   | docker.io          | start_docker  | a Docker en
 docker     | busybox_is_there | busybox-static     | -             | a static busybox (for test images)
 buildah    | buildah_there    | buildah slirp4netns runc | -       | Buildah with slirp4netns (for builds of images)
 buildah    | tun_is_open      | slirp4netns        | open_tun      | a /dev/net/tun that every user can open (for the network of builds)
+podman     | podman_there     | podman runc netavark iptables iproute2 busybox-static curl | - | Podman with busybox (for the plugin podman)
 registry   | registry_there   | docker-registry    | -             | docker-registry (for tests of private images)
 browser    | browser_is_there | chromium           | -             | Chromium (for tests of the user interface)
 shellcheck | shellcheck_there | shellcheck         | -             | shellcheck (to lint the scripts)
@@ -92,6 +93,7 @@ wirefilter_there() { hash wirefilter vde_plug dpipe ip ping 2>/dev/null; }
 
 wireguard_there() { hash wg wireguard-go nft iptables tcpdump iperf3 curl 2>/dev/null; }
 
+podman_there() { hash podman runc iptables ip curl 2>/dev/null && busybox_is_there; }
 buildah_there() { hash buildah slirp4netns runc 2>/dev/null; }
 
 tun_is_open() { [ -n "$(find /dev/net/tun -perm -666 2>/dev/null)" ]; }

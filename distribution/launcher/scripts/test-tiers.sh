@@ -3,7 +3,7 @@
 
 # A test with one of these tags is in the part "system", unless its class has the tag "gate" or "full".
 # All but the first two name a tool that it needs.
-SYSTEM_TAGS="system slow docker buildah registry browser root hosts compose gitea isolation knot redis nginx patroni postgres moto onnx pebble prometheus pytorch restic seaweedfs traefik tzdata uv"
+SYSTEM_TAGS="system slow docker buildah podman registry browser root hosts compose gitea isolation knot redis nginx patroni postgres moto onnx pebble prometheus pytorch restic seaweedfs traefik tzdata uv"
 # "./moor check" runs the tests of this module.
 RULES_MODULE=distribution/architecture-tests
 

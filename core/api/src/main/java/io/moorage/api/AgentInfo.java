@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param version the agent's software version
  * @param domain the agent's fault domain, if configured
  * @param capabilities the optional features that the agent supports
- * @param runtimes the state of the agent's runtimes; one that is not listed is assumed to be available
+ * @param runtimes the state of the agent's runtimes; a built-in one that is not listed is assumed to be available
  * @param plugins the state of the agent's plugins
  * @param units the resources that plugins divide into units, by name
  */
@@ -105,7 +105,8 @@ public record AgentInfo(
                 && domain.equals(other.domain)
                 && units.equals(other.units)
                 && filtersPorts() == other.filtersPorts()
-                && missingRuntimes().equals(other.missingRuntimes());
+                && missingRuntimes().equals(other.missingRuntimes())
+                && pluginRuntimes().equals(other.pluginRuntimes());
     }
 
     /** Returns whether a plugin of the agent is a {@code PortFilter}, healthy or not. */
@@ -145,6 +146,30 @@ public record AgentInfo(
     public AgentInfo withUnits(SortedMap<String, UnitLayout> others) {
         return new AgentInfo(
                 hostname, ip, port, resources, attributes, version, domain, capabilities, runtimes, plugins, others);
+    }
+
+    /** Returns the names of the available runtimes that plugins provide. */
+    public List<String> pluginRuntimes() {
+        // A loop, because this runs for every offer.
+        var provided = new ArrayList<String>(0);
+        for (var runtime : runtimes) {
+            if (runtime.available() && RuntimeStatus.isOfPlugin(runtime.name())) {
+                provided.add(runtime.name());
+            }
+        }
+        return List.copyOf(provided);
+    }
+
+    /** Returns whether none of these runtimes is missing. */
+    public boolean hasRuntimes(List<String> names) {
+        var missing = missingRuntimes();
+        var provided = pluginRuntimes();
+        for (var name : names) {
+            if (!RuntimeStatus.isPresent(name, missing, provided)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the names of the runtimes that the agent reports as unavailable. */

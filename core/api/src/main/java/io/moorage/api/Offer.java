@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
  * @param devices what is free on the agent's devices, which a task must fit as well as the resources
  * @param volumeSupport whether the agent can hold named volumes
  * @param cachedModels the {@link ModelSource#cacheId} of each of the role's models that the agent has
+ * @param pluginRuntimes the available runtimes that the agent's plugins provide
  */
 @Stable
 public record Offer(
@@ -47,8 +49,12 @@ public record Offer(
 
         @Experimental VolumeSupport volumeSupport,
 
-        List<String> cachedModels) {
+        List<String> cachedModels,
+
+        @Experimental(since = "0.6") @Compatible("Without it, no task is placed in a plugin's runtime.")
+        List<String> pluginRuntimes) {
     public Offer {
+        pluginRuntimes = pluginRuntimes == null ? List.of() : List.copyOf(pluginRuntimes);
         cachedModels = cachedModels == null ? List.of() : List.copyOf(cachedModels);
         volumeSupport = volumeSupport == null ? VolumeSupport.NONE : volumeSupport;
         devices = devices == null ? Devices.NONE : devices;
@@ -65,7 +71,50 @@ public record Offer(
         executorIds = executorIds == null ? List.of() : List.copyOf(executorIds);
     }
 
-    /** Creates an offer of an agent that has every runtime. */
+    /** Creates an offer of an agent without runtimes of plugins. */
+    @Experimental
+    public Offer(
+            OfferId id,
+            FrameworkId frameworkId,
+            AgentId agentId,
+            String hostname,
+            String ip,
+            Role role,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            Optional<FaultDomain> domain,
+            Optional<Unavailability> unavailability,
+            List<String> missingRuntimes,
+            List<ExecutorId> executorIds,
+            Optional<Resources> agentResources,
+            SortedMap<String, Value.Scalar> quotaLimits,
+            Optional<String> heldFor,
+            Devices devices,
+            VolumeSupport volumeSupport,
+            List<String> cachedModels) {
+        this(
+                id,
+                frameworkId,
+                agentId,
+                hostname,
+                ip,
+                role,
+                resources,
+                attributes,
+                domain,
+                unavailability,
+                missingRuntimes,
+                executorIds,
+                agentResources,
+                quotaLimits,
+                heldFor,
+                devices,
+                volumeSupport,
+                cachedModels,
+                List.of());
+    }
+
+    /** Creates an offer of an agent that has every built-in runtime. */
     @Experimental
     public Offer(
             OfferId id,
@@ -133,6 +182,7 @@ public record Offer(
                 heldFor,
                 otherDevices,
                 volumeSupport,
-                cachedModels);
+                cachedModels,
+                pluginRuntimes);
     }
 }

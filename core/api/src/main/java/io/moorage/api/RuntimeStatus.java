@@ -1,7 +1,9 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The state of one runtime on an agent.
@@ -9,9 +11,16 @@ import java.util.Objects;
  * @param name {@link #PROCESS}, {@link #DOCKER} or the name of another containerizer
  * @param available whether the runtime can start tasks
  * @param warning why it is unavailable, or else which limits it does not enforce; empty if it works fully
+ * @param features what a plugin's runtime supports, in the names of {@code RuntimeFeatures}; empty for the built-in ones
  */
 @Experimental
-public record RuntimeStatus(String name, boolean available, String warning) {
+public record RuntimeStatus(
+        String name,
+        boolean available,
+        String warning,
+
+        @Compatible("A master of 0.5 selects no runtime of a plugin.")
+        List<String> features) {
     public static final String PROCESS = "process";
     public static final String DOCKER = "docker";
 
@@ -36,11 +45,34 @@ public record RuntimeStatus(String name, boolean available, String warning) {
     /** The names above that are missing unless the agent has a capability of the same name. */
     public static final List<String> CAPABILITIES = List.of(PYTHON, BUILDAH);
 
+    private static final Set<String> BUILT_IN =
+            Set.of(PROCESS, DOCKER, FIREWALL, PORT_FILTER, CLOSED_PORTS, PYTHON, BUILDS, BUILDAH);
+
     /** The length to which warnings are truncated. */
     public static final int WARNING_LENGTH_MAX = 1024;
 
     public RuntimeStatus {
         Objects.requireNonNull(name);
         warning = warning.substring(0, Math.min(warning.length(), WARNING_LENGTH_MAX));
+        features = features == null ? List.of() : List.copyOf(features);
+    }
+
+    public RuntimeStatus(String name, boolean available, String warning) {
+        this(name, available, warning, List.of());
+    }
+
+    /** Returns whether a name is none of the constants of this class. */
+    public static boolean isOfPlugin(String name) {
+        return !BUILT_IN.contains(name);
+    }
+
+    /** Returns whether an agent has a runtime. It has a built-in one unless that is missing, and a plugin's only if it says so. */
+    public static boolean isPresent(String name, List<String> missing, List<String> ofPlugins) {
+        return isOfPlugin(name) ? ofPlugins.contains(name) : !missing.contains(name);
+    }
+
+    /** Returns a copy in another state. */
+    public RuntimeStatus with(boolean isAvailable, String otherWarning) {
+        return new RuntimeStatus(name, isAvailable, otherWarning, features);
     }
 }

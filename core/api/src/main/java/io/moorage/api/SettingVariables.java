@@ -50,7 +50,8 @@ public final class SettingVariables {
                                 .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds))),
                         false,
                         Optional.empty(),
-                        List.of()));
+                        List.of(),
+                        Optional.empty()));
     }
 
     public static ImageSettings readImage(UnaryOperator<String> variables) {

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param confined whether a task of a default role is protected like a team's, if its agent can do so
  * @param routedPort the host port to which routes lead, which ingresses may reach although the task is protected
  * @param generatedSecrets the names of the task's secrets that the master creates with a random value if they do not exist
+ * @param runtime the runtime of a plugin; empty for Docker or a process, depending on the image
  * @since 0.6
  */
 @Experimental(since = "0.6")
@@ -27,11 +28,13 @@ public record TaskSettings(
         Optional<Duration> shutdownGrace,
         boolean confined,
         Optional<Integer> routedPort,
-        List<String> generatedSecrets) {
+        List<String> generatedSecrets,
+        Optional<String> runtime) {
     public static final TaskSettings NONE = of(ImageSettings.NONE, false);
 
     public TaskSettings {
         generatedSecrets = generatedSecrets == null ? List.of() : List.copyOf(generatedSecrets);
+        runtime = runtime == null ? Optional.empty() : runtime;
     }
 
     public static TaskSettings of(ImageSettings image, boolean confined) {
@@ -43,7 +46,8 @@ public record TaskSettings(
                 Optional.empty(),
                 confined,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Returns the field of a task, or {@link #NONE}. Agents use {@code ContainerConfig.settings} instead. */
@@ -60,7 +64,8 @@ public record TaskSettings(
                 shutdownGrace,
                 confined,
                 routedPort,
-                generatedSecrets);
+                generatedSecrets,
+                runtime);
     }
 
     public TaskSettings withImageResolution(ImageResolution other) {
@@ -72,7 +77,8 @@ public record TaskSettings(
                 shutdownGrace,
                 confined,
                 routedPort,
-                generatedSecrets);
+                generatedSecrets,
+                runtime);
     }
 
     public TaskSettings withKeptData(KeptDataRequest other) {
@@ -84,21 +90,35 @@ public record TaskSettings(
                 shutdownGrace,
                 confined,
                 routedPort,
-                generatedSecrets);
+                generatedSecrets,
+                runtime);
     }
 
     public TaskSettings withRoutedPort(Optional<Integer> port) {
         return new TaskSettings(
-                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, port, generatedSecrets);
+                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, port, generatedSecrets, runtime);
     }
 
     /** Returns a copy with another {@link #killsLeftovers} and {@link #shutdownGrace}. */
     public TaskSettings withStop(boolean kills, Optional<Duration> grace) {
-        return new TaskSettings(image, imageResolution, keptData, kills, grace, confined, routedPort, generatedSecrets);
+        return new TaskSettings(image, imageResolution, keptData, kills, grace, confined, routedPort, generatedSecrets, runtime);
     }
 
     public TaskSettings withGeneratedSecrets(List<String> names) {
         return new TaskSettings(
-                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort, names);
+                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort, names, runtime);
+    }
+
+    public TaskSettings withRuntime(Optional<String> name) {
+        return new TaskSettings(
+                image,
+                imageResolution,
+                keptData,
+                killsLeftovers,
+                shutdownGrace,
+                confined,
+                routedPort,
+                generatedSecrets,
+                name);
     }
 }

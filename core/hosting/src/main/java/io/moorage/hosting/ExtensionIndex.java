@@ -49,7 +49,7 @@ final class ExtensionIndex {
         throw new PluginRefusedException(
                 classes.isEmpty()
                         ? "The zip lists no extensions in classes/META-INF/extensions.idx. Annotate the class with @Extension, and compile with annotation processing (-proc:full)."
-                        : "Extension '%s' implements none of SchedulerFactory, SnapshotAllocator, NodeProvider, ObjectStore, Isolator, ResourceType, ResourceEstimator and QosController."
+                        : "Extension '%s' implements none of SchedulerFactory, SnapshotAllocator, NodeProvider, ObjectStore, Containerizer, Isolator, ResourceType, ResourceEstimator and QosController."
                                 .formatted(classes.getFirst().getName()));
     }
 

@@ -1,6 +1,7 @@
 package io.moorage.hosting;
 
 import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.reclaim.QosController;
@@ -19,7 +20,7 @@ public enum ExtensionKind {
     SECRET_STORE,
     NODE_PROVIDER,
     OBJECT_STORE,
-    /** Isolators, resource types, resource estimators and QoS controllers. */
+    /** Runtimes, isolators, resource types, resource estimators and QoS controllers. */
     AGENT;
 
     /** The setting that limits the heap of a scheduler's process. The master reads it, so no plugin declares it. */
@@ -52,7 +53,8 @@ public enum ExtensionKind {
     }
 
     static boolean isolates(Class<?> type) {
-        return Isolator.class.isAssignableFrom(type) || ResourceType.class.isAssignableFrom(type);
+        return Containerizer.class.isAssignableFrom(type)
+                || Isolator.class.isAssignableFrom(type) || ResourceType.class.isAssignableFrom(type);
     }
 
     boolean includes(Class<?> type) {
@@ -76,7 +78,7 @@ public enum ExtensionKind {
             case SECRET_STORE -> "SecretStore";
             case NODE_PROVIDER -> "NodeProvider";
             case OBJECT_STORE -> "ObjectStore";
-            case AGENT -> "Isolator, ResourceType, ResourceEstimator or QosController";
+            case AGENT -> "Containerizer, Isolator, ResourceType, ResourceEstimator or QosController";
         };
     }
 

@@ -33,6 +33,9 @@ final class LaunchCommand extends BenchCommand.WithData {
             description = "process, docker (alternates with 'docker run' for comparison), or auto (both)")
     private RuntimeChoice runtime;
 
+    @Option(names = "--podman", description = "measure the plugin podman beside 'podman run', instead of processes")
+    private boolean podman;
+
     @Option(
             names = "--against",
             paramLabel = "MOOR",
@@ -52,11 +55,13 @@ final class LaunchCommand extends BenchCommand.WithData {
             new StartBenchmark(cluster, report).measure(runtime);
             try (var events = new TaskEvents(cluster.master());
                     var lines = new FirstLines(cluster.folder())) {
-                if (runtime != RuntimeChoice.docker) {
+                if (podman) {
+                    new DockerBenchmark(cluster, events, report, true).measure(count);
+                } else if (runtime != RuntimeChoice.docker) {
                     new LaunchBenchmark(cluster, events, lines, report).measure(count);
                 }
                 if (runtime != RuntimeChoice.process) {
-                    new DockerBenchmark(cluster, events, report).measure(count);
+                    new DockerBenchmark(cluster, events, report, false).measure(count);
                 }
             }
             cluster.reportUsage(runtime, report);

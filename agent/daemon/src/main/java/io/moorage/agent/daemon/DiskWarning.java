@@ -70,6 +70,6 @@ final class DiskWarning {
         }
         return warning.isEmpty() || !runtime.available()
                 ? runtime
-                : new RuntimeStatus(runtime.name(), !exhausted, (warning + " " + runtime.warning()).strip());
+                : runtime.with(!exhausted, (warning + " " + runtime.warning()).strip());
     }
 }

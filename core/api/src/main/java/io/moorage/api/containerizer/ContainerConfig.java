@@ -123,7 +123,17 @@ public record ContainerConfig(
         return namedMount(volume).filter(VolumeMount::readOnly).isPresent();
     }
 
-    /** Returns whether the container runs in Docker. */
+    /**
+     * Returns the name of the runtime that runs the container.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public String runtime() {
+        return RuntimeFeatures.runtimeOf(task);
+    }
+
+    /** Returns whether the container has an image. */
     public boolean hasImage() {
         return task.container().filter(ContainerInfo::hasImage).isPresent();
     }

@@ -3,6 +3,7 @@ package io.moorage.api.containerizer;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.StartReport;
 import io.moorage.api.StatusReason;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.Optional;
  * A container lifecycle event. A container produces either at most one {@link Started} followed by exactly one
  * {@link Exited}, or a single {@link Failed}.
  */
-@Experimental
+@Stable(since = "0.6")
 public sealed interface ContainerEvent {
     ContainerId containerId();
 
@@ -29,7 +30,8 @@ public sealed interface ContainerEvent {
      * @param ip the address at which the container's ports are reachable, or empty for the agent's address
      * @param report since 0.6
      */
-    record Started(ContainerId containerId, long pid, String ip, StartReport report) implements ContainerEvent {
+    record Started(ContainerId containerId, long pid, String ip, @Experimental StartReport report)
+            implements ContainerEvent {
         public Started(ContainerId containerId, long pid, String ip) {
             this(containerId, pid, ip, StartReport.NONE);
         }

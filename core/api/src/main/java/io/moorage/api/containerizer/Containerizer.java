@@ -2,8 +2,11 @@ package io.moorage.api.containerizer;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.pf4j.ExtensionPoint;
 
 /**
@@ -13,14 +16,33 @@ import org.pf4j.ExtensionPoint;
  * <p>Methods are called one at a time and must be idempotent for each container ID. They must return promptly, continue
  * their work in the background and report the outcome as an event. An exception is treated as
  * {@link ContainerEvent.Failed} for the container.
+ *
+ * <p>A plugin's runtime has the annotation {@code @Extension} and a public constructor without arguments. It gets only the tasks
+ * that name it and need nothing beyond its {@link #features}. Each call is interrupted after 30 seconds.
  */
-@Experimental
+@Stable(since = "0.6")
 public interface Containerizer extends ExtensionPoint, AutoCloseable {
     /** Returns the name that operators see and configure, such as {@code process} or {@code docker}. */
     String name();
 
-    /** Returns whether this runtime can run the task. The agent uses the first of its runtimes that accepts. */
-    boolean accepts(ContainerConfig config);
+    /** Returns whether the task is this runtime's. */
+    default boolean accepts(ContainerConfig config) {
+        return config.runtime().equals(name());
+    }
+
+    /** Initializes a plugin's runtime. Called once, first, while a previous version may still run. An exception fails the plugin. */
+    default void open(RuntimeContext context) {}
+
+    /** Returns what a plugin's runtime supports and enforces; see {@link RuntimeFeatures}. Called once, after {@link #open}. */
+    @Experimental
+    default Set<String> features() {
+        return Set.of(RuntimeFeatures.HOST_COMMAND);
+    }
+
+    /** Returns why a plugin's runtime cannot start tasks now. Called every few seconds from any thread, and may block. */
+    default Optional<String> problem() {
+        return Optional.empty();
+    }
 
     /**
      * Starts the runtime and adopts the containers from the agent's previous run. Called once.
@@ -33,7 +55,14 @@ public interface Containerizer extends ExtensionPoint, AutoCloseable {
      */
     void recover(List<ContainerConfig> known, ContainerListener listener);
 
-    /** Launches a container and reports {@link ContainerEvent.Started} or {@link ContainerEvent.Failed}. */
+    /**
+     * Launches a container and reports {@link ContainerEvent.Started} or {@link ContainerEvent.Failed}. The runtime appends
+     * the output to the files {@code stdout} and {@code stderr} in the sandbox.
+     *
+     * <p>A plugin's runtime gets a prepared configuration. The sandbox exists, and belongs at the path in the variable {@code
+     * MESOS_SANDBOX}. The environment is complete and includes secrets. The task's limits, volumes and parameters include those of
+     * isolators, and its volumes have absolute paths on both sides. The other methods get the configuration without these additions.
+     */
     void launch(ContainerConfig config);
 
     /**
@@ -66,6 +95,7 @@ public interface Containerizer extends ExtensionPoint, AutoCloseable {
      * @param pid as reported in {@link ContainerEvent.Started}
      * @throws IOException with the cause if the command cannot be started
      */
+    @Experimental
     default ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
         throw new IOException("runtime '%s' cannot run commands in its containers".formatted(name()));
     }

@@ -2,10 +2,12 @@ package io.moorage.api.tenancy;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskToken;
 import io.moorage.api.TokenScope;
+import io.moorage.api.format.Compatible;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,17 +17,38 @@ import java.util.stream.Stream;
  *
  * @param principal empty if authentication is off
  * @param roles the roles to which its token is confined, descendants included; empty if it is not confined
+ * @param runtimes the runtimes of plugins that the agents have; empty if the request's definitions are not checked against them
  */
 @Stable
 public record Requester(
         Optional<String> principal,
         List<Role> roles,
         @Experimental LaunchPolicy policy,
-        @Experimental UserAcl users) {
+        @Experimental UserAcl users,
+
+        @Experimental(since = "0.6") @Compatible("A master of 0.5 has no runtimes of plugins.")
+        Optional<List<RuntimeStatus>> runtimes) {
     public static final Requester UNRESTRICTED = of(List.of(), LaunchPolicy.NONE);
 
     public Requester {
         roles = List.copyOf(roles);
+        runtimes = runtimes == null ? Optional.empty() : runtimes.map(List::copyOf);
+    }
+
+    /** Creates a caller who may name any runtime. */
+    @Experimental
+    public Requester(Optional<String> principal, List<Role> roles, LaunchPolicy policy, UserAcl users) {
+        this(principal, roles, policy, users, Optional.empty());
+    }
+
+    /**
+     * Returns a copy that may name only these runtimes of plugins.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Requester withRuntimes(List<RuntimeStatus> known) {
+        return new Requester(principal, roles, policy, users, Optional.of(known));
     }
 
     /** Returns an anonymous caller to whom no ACLs apply. */
@@ -55,7 +78,7 @@ public record Requester(
      */
     @Experimental(since = "0.6")
     public Requester confiningDefaultRole(boolean confines) {
-        return new Requester(principal, roles, policy, users.confiningDefaultRole(confines));
+        return new Requester(principal, roles, policy, users.confiningDefaultRole(confines), runtimes);
     }
 
     /** Returns whether the caller may see and change the role's workloads. */

@@ -165,7 +165,8 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
                 heldFor,
                 Devices.NONE,
                 volumeSupport(agent),
-                cachedModels(agent, claimant.role()));
+                cachedModels(agent, claimant.role()),
+                info.pluginRuntimes());
     }
 
     private static List<String> cachedModels(LiveAgent agent, Role role) {

@@ -12,7 +12,6 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
-import java.util.Collections;
 
 /**
  * The master's test of whether an agent suits a task, whatever runs there. The planner, the holds and the explanations all use
@@ -63,7 +62,7 @@ public record AgentSuitability(OfferRules rules, boolean protectsServices) {
     }
 
     private boolean matches(FrameworkInfo framework, AgentNeeds needs, AgentInfo agent) {
-        return (needs.runtimes.isEmpty() || Collections.disjoint(needs.runtimes, agent.missingRuntimes()))
+        return (needs.runtimes.isEmpty() || agent.hasRuntimes(needs.runtimes))
                 && needs.constraints.test(agent)
                 && mayBeOffered(framework, needs.role, agent);
     }

@@ -111,7 +111,8 @@ final class AgentSetEvents {
                 missing.add(RuntimeStatus.FIREWALL);
             }
         }
-        return new ClusterAgent(agent.id(), info.hostname(), info.attributes(), info.domain(), missing, state);
+        return new ClusterAgent(
+                agent.id(), info.hostname(), info.attributes(), info.domain(), missing, state, info.pluginRuntimes());
     }
 
     private static ClusterAgent.State state(AdmittedAgent admitted, LiveAgent agent) {

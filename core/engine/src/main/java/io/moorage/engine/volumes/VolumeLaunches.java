@@ -1,6 +1,5 @@
 package io.moorage.engine.volumes;
 
-import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -9,6 +8,7 @@ import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.containerizer.RuntimeFeatures;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.state.LiveAgent;
@@ -90,15 +90,17 @@ public final class VolumeLaunches {
                 .distinct()
                 .sorted()
                 .toList();
-        boolean image = together.stream()
-                .anyMatch(
-                        task -> task.container().filter(ContainerInfo::hasImage).isPresent());
+        var runtime = together.stream()
+                .map(RuntimeFeatures::runtimeOf)
+                .filter(name -> !name.equals(RuntimeStatus.PROCESS))
+                .findFirst()
+                .orElse(RuntimeStatus.PROCESS);
         for (var mount : mounts) {
             var user = new NamedVolume.User(
                     frameworkId,
                     mount.placement(),
                     own.nonRevocable().scalars(),
-                    image ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS,
+                    runtime,
                     ids,
                     true,
                     mounts.stream().anyMatch(one -> one.name().equals(mount.name()) && givesSettings(one, next)));

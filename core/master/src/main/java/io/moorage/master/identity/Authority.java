@@ -4,6 +4,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TokenScope;
 import io.moorage.api.tenancy.Requester;
@@ -216,6 +217,16 @@ public final class Authority {
                         .confiningDefaultRole(secureDefaults.getAsBoolean())
                         .withSubmitter(TokenHoldingTask.submitter(
                                 caller, loop.published().state())));
+    }
+
+    /** Returns a caller who submits definitions, with the runtimes of plugins that those may name. */
+    public Requester submitting(Requester caller) {
+        return caller.withRuntimes(loop.published().state().agents().stream()
+                .flatMap(agent -> agent.info().runtimes().stream())
+                .filter(runtime -> RuntimeStatus.isOfPlugin(runtime.name()))
+                .map(runtime -> runtime.with(true, ""))
+                .distinct()
+                .toList());
     }
 
     /** Returns whether the cluster protects services and confines the default role unless it is told otherwise. */

@@ -24,6 +24,7 @@ import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.model.TaskModels;
+import io.moorage.agent.runtime.plugged.PluginRuntimes;
 import io.moorage.agent.runtime.process.PrivateViews;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
@@ -125,7 +126,12 @@ public final class AgentPart {
         });
         views = processes.map(ProcessContainerizer::views);
         var python = PythonPart.in(data.resolve("work").toAbsolutePath().normalize(), TASK_PATH, users);
-        host = new HostRuntimes(cgroups, docker, extensions, plugins, names, python, ImageBuilds.canRunBuildah(users));
+        var ofPlugins = new PluginRuntimes(
+                secrets.addVariables(plugins.prepared()),
+                names.source(),
+                id -> grantsOf(id).isPresent());
+        host = new HostRuntimes(
+                cgroups, docker, ofPlugins, extensions, plugins, names, python, ImageBuilds.canRunBuildah(users));
         layers = new LayerCaches(data.resolve("builds"));
         builds = new ImageBuilds(
                 new BuildsPart(
@@ -221,7 +227,7 @@ public final class AgentPart {
                             log,
                             host,
                             Optional.of(new AgentPlugins(
-                                    data, flags.pluginSettings(), builtIn, new RuntimeExtensions(extensions))),
+                                    data, flags.pluginSettings(), builtIn, new RuntimeExtensions(extensions, host.ofPlugins()))),
                             flags.reclaim() ? Optional.of(reclaim) : Optional.empty(),
                             new RuntimeDisk(
                                     host.docker(),
@@ -298,6 +304,7 @@ public final class AgentPart {
         var runtimes = new ArrayList<Containerizer>();
         processes.ifPresent(runtimes::add);
         host.docker().ifPresent(runtimes::add);
+        runtimes.add(host.ofPlugins());
         runtimes.replaceAll(host.names()::attach);
         runtimes.replaceAll(host.plugins()::attach);
         if (flags.capCpus()) {

@@ -6,6 +6,7 @@ import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.agent.runtime.extension.PluginIsolation;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.ContainerUsage;
+import io.moorage.agent.runtime.plugged.PluginRuntimes;
 import io.moorage.agent.runtime.python.PythonEnvironments;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * The state of this host's runtimes.
@@ -26,6 +28,7 @@ import java.util.function.LongFunction;
 record HostRuntimes(
         Optional<CgroupIsolator> cgroups,
         Optional<DockerDiscovery> docker,
+        PluginRuntimes ofPlugins,
         AgentExtensions extensions,
         PluginIsolation plugins,
         NamesPart names,
@@ -38,11 +41,36 @@ record HostRuntimes(
         var process = cgroups.map(isolator -> new RuntimeStatus(RuntimeStatus.PROCESS, true, isolator.shortfall()))
                 .orElseGet(() -> new RuntimeStatus(
                         RuntimeStatus.PROCESS, false, "The process runtime is disabled by --runtime docker."));
-        Consumer<RuntimeStatus> report = status -> listener.accept(List.of(process, status));
+        var states = new RuntimeStates(listener);
+        ofPlugins.subscribe(states::pluginsChanged);
+        Consumer<RuntimeStatus> report = status -> states.builtInChanged(List.of(process, status));
         docker.ifPresentOrElse(
                 discovery -> discovery.subscribe(report),
                 () -> report.accept(
                         new RuntimeStatus(RuntimeStatus.DOCKER, false, "Docker is disabled by --runtime process.")));
+    }
+
+    /** Joins the reports of the built-in runtimes and those of plugins. */
+    private static final class RuntimeStates {
+        private final Consumer<List<RuntimeStatus>> listener;
+        private List<RuntimeStatus> builtIn = List.of();
+        private List<RuntimeStatus> provided = List.of();
+
+        RuntimeStates(Consumer<List<RuntimeStatus>> listener) {
+            this.listener = listener;
+        }
+
+        synchronized void builtInChanged(List<RuntimeStatus> states) {
+            builtIn = states;
+            listener.accept(Stream.concat(builtIn.stream(), provided.stream()).toList());
+        }
+
+        synchronized void pluginsChanged(List<RuntimeStatus> states) {
+            provided = states;
+            if (!builtIn.isEmpty()) {
+                builtInChanged(builtIn);
+            }
+        }
     }
 
     @Override

@@ -96,7 +96,7 @@ final class NamesPart {
 
     private RuntimeStatus warned(RuntimeStatus runtime) {
         return runtime.available()
-                ? new RuntimeStatus(runtime.name(), true, (runtime.warning() + " " + warning).strip())
+                ? runtime.with(true, (runtime.warning() + " " + warning).strip())
                 : runtime;
     }
 }

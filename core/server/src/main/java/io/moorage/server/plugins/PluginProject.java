@@ -25,6 +25,7 @@ public record PluginProject(String kind, Path directory) {
             "operator",
             "scheduler",
             "isolator",
+            "runtime",
             "resource-type",
             "node-provider",
             "allocator",
@@ -105,6 +106,7 @@ public record PluginProject(String kind, Path directory) {
             case "operator" -> List.of("Operator", "OperatorTest");
             case "scheduler" -> List.of("Scheduler", "SchedulerFactory", "SchedulerTest");
             case "isolator" -> List.of("Isolator", "IsolatorTest");
+            case "runtime" -> List.of("Runtime", "RuntimeTest");
             case "node-provider" -> List.of("NodeProvider", "NodeProviderTest");
             case "allocator" -> List.of("Allocator", "AllocatorTest");
             case "estimator" -> List.of("Estimator", "EstimatorTest");

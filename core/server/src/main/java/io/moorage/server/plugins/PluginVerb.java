@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
             "restart ID              reload a plugin; its tasks keep running. Use --set to change its settings,",
             "                        and --out-of-process or --in-process to move a bundled scheduler",
             "host FILE               run a plugin zip or an operator's program in the foreground, connected to a master",
-            "new KIND DIR            create a Maven project; KIND is operator, scheduler, isolator, resource-type,",
-            "                        node-provider, allocator, estimator, qos-controller or store"
+            "new KIND DIR            create a Maven project; KIND is operator, scheduler, isolator, runtime,",
+            "                        resource-type, node-provider, allocator, estimator, qos-controller or store"
         })
 public final class PluginVerb extends AskingVerb {
     enum Action {

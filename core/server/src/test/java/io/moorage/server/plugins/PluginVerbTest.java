@@ -257,7 +257,7 @@ class PluginVerbTest {
         assertThat(terminal.run("plugin", "new", "scheduler", home + "/job").errors())
                 .contains("'job' is reserved");
         assertThat(terminal.run("plugin", "new", "hook", home + "/a").errors())
-                .contains("scheduler|isolator|resource-type");
+                .contains("scheduler|isolator|runtime|resource-type");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
@@ -299,7 +300,7 @@ public final class AgentOffer {
 
     /** Returns whether the agent can use a runtime. True if the agent does not advertise its runtimes. */
     public boolean hasRuntime(String name) {
-        return !first.missingRuntimes().contains(name);
+        return RuntimeStatus.isPresent(name, first.missingRuntimes(), first.pluginRuntimes());
     }
 
     /** Returns whether the agent runs on a machine of a node pool. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A decider that rejects agents without the required runtime: Docker for an image, and the process runtime otherwise. */
+/** A decider that rejects agents without the required runtime: a plugin's, or else Docker for an image and processes otherwise. */
 @Internal
 public final class RuntimeDecider<W> implements Decider<W> {
     private final Predicate<W> hasImage;
@@ -49,6 +49,15 @@ public final class RuntimeDecider<W> implements Decider<W> {
                     Verdict.Reason.CONSTRAINT,
                     "agent %s cannot build this image: for a team or without Docker, it needs root and the packages buildah, slirp4netns and runc at its start"
                             .formatted(offer.label()));
+        }
+        for (var name : runtimes.apply(work)) {
+            if (RuntimeStatus.isOfPlugin(name)) {
+                return offer.hasRuntime(name)
+                        ? Verdict.YES
+                        : new Verdict.No(
+                                Verdict.Reason.CONSTRAINT,
+                                "agent %s has no working runtime '%s' (see moor agents)".formatted(offer.label(), name));
+            }
         }
         boolean image = hasImage.test(work);
         if (offer.hasRuntime(image ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS)) {

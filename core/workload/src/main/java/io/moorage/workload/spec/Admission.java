@@ -35,7 +35,10 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
                 spec.options().token().isPresent()
                         ? spec.withSubmitter(caller.users().submitter())
                         : spec,
-                violation(caller, spec));
+                violation(caller, spec)
+                        .or(() -> spec.options()
+                                .runtime()
+                                .flatMap(any -> RuntimeField.violation(caller, spec, stored, sampleTask(spec)))));
     }
 
     /**

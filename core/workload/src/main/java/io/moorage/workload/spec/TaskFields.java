@@ -136,6 +136,7 @@ public final class TaskFields {
                             "The user of the host or image. If omitted, it is that of the image or agent, except with 'confined'. A team's process runs as the team's user, as does a container that the launch policy's 'image_users' does not cover. A covered one is stored with NAME@ID, or image@ID, where ID is the team's user.")
                     .formerly("runAsUser"),
             Confinement.FIELD,
+            RuntimeField.FIELD,
             Field.choice(
                     "token",
                     Stream.of(TokenScope.values()).map(TokenScope::word).toList(),

@@ -2,6 +2,7 @@ package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TokenScope;
 import io.moorage.workload.child.Owner;
 import io.moorage.workload.format.Units;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param models the models, sorted by path.
  * @param submitter who last submitted a definition with a token; no definition can set it.
  * @param confinement the field {@code confined}.
+ * @param runtime the field {@code runtime}.
  */
 @Experimental
 public record TaskOptions(
@@ -38,7 +40,8 @@ public record TaskOptions(
         Optional<PythonSpec> python,
         List<ModelSpec> models,
         Optional<String> submitter,
-        Confinement confinement) {
+        Confinement confinement,
+        Optional<String> runtime) {
     public static final TaskOptions NONE = new TaskOptions(
             List.of(),
             Optional.empty(),
@@ -68,6 +71,7 @@ public record TaskOptions(
         models = models == null ? List.of() : List.copyOf(models);
         submitter = Objects.requireNonNullElse(submitter, Optional.empty());
         confinement = Objects.requireNonNullElse(confinement, Confinement.NONE);
+        runtime = Objects.requireNonNullElse(runtime, Optional.empty());
     }
 
     /** Creates options that have not been admitted yet. */
@@ -90,19 +94,31 @@ public record TaskOptions(
                 python,
                 models,
                 Optional.empty(),
-                Confinement.NONE);
+                Confinement.NONE,
+                Optional.empty());
     }
 
     /** Returns a copy with another submitter. */
     public TaskOptions withSubmitter(Optional<String> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, models, other, confinement);
+                outputs, notifications, stopTimeout, origin, token, mounts, python, models, other, confinement, runtime);
     }
 
     /** Returns a copy with another confinement. */
     public TaskOptions withConfinement(Confinement other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, other);
+                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, other, runtime);
+    }
+
+    /** Returns a copy with another runtime. */
+    public TaskOptions withRuntime(Optional<String> other) {
+        return new TaskOptions(
+                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, confinement, other);
+    }
+
+    /** Returns the runtime if it is a plugin's. The image decides between the built-in ones. */
+    public Optional<String> pluginRuntime() {
+        return runtime.filter(RuntimeStatus::isOfPlugin);
     }
 
     /** Returns whether the tasks are {@link Confinement#CONFINED}. */
@@ -116,37 +132,38 @@ public record TaskOptions(
                 mounts.stream().map(mount -> mount.withWriter(Optional.empty())).toList();
         return new TaskOptions(
                         outputs, Optional.empty(), stopTimeout, Optional.empty(), token, anonymous, python, models)
-                .withConfinement(confined() ? confinement : Confinement.NONE);
+                .withConfinement(confined() ? confinement : Confinement.NONE)
+                .withRuntime(pluginRuntime());
     }
 
     /** Returns a copy with other notifications, such as those of the workload for one of its parts. */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
         return new TaskOptions(
-                outputs, other, stopTimeout, origin, token, mounts, python, models, submitter, confinement);
+                outputs, other, stopTimeout, origin, token, mounts, python, models, submitter, confinement, runtime);
     }
 
     /** Returns a copy with another origin. */
     public TaskOptions withOrigin(Optional<Origin> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, other, token, mounts, python, models, submitter, confinement);
+                outputs, notifications, stopTimeout, other, token, mounts, python, models, submitter, confinement, runtime);
     }
 
     /** Returns a copy with other named volumes. */
     public TaskOptions withMounts(List<NamedMount> others) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, others, python, models, submitter, confinement);
+                outputs, notifications, stopTimeout, origin, token, others, python, models, submitter, confinement, runtime);
     }
 
     /** Returns a copy with another Python environment. */
     public TaskOptions withPython(Optional<PythonSpec> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, other, models, submitter, confinement);
+                outputs, notifications, stopTimeout, origin, token, mounts, other, models, submitter, confinement, runtime);
     }
 
     /** Returns a copy with other models. */
     public TaskOptions withModels(List<ModelSpec> others) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, others, submitter, confinement);
+                outputs, notifications, stopTimeout, origin, token, mounts, python, others, submitter, confinement, runtime);
     }
 
     static TaskOptions read(Values task) {
@@ -160,7 +177,8 @@ public record TaskOptions(
                 PythonSpec.read(task.cursor(), task.has("image") || task.has("build")),
                 ModelSpec.read(task),
                 Optional.empty(),
-                Confinement.read(task));
+                Confinement.read(task),
+                RuntimeField.read(task));
     }
 
     void write(ObjectNode task) {
@@ -173,6 +191,7 @@ public record TaskOptions(
         if (confined()) {
             task.put(Confinement.FIELD.name(), true);
         }
+        runtime.ifPresent(name -> task.put(RuntimeField.FIELD.name(), name));
         task.put("stopTimeout", Units.text(stopTimeout.orElse(AGENT_STOP_TIMEOUT)));
     }
 

@@ -241,7 +241,7 @@ public record TaskSpec(
                         .toList();
     }
 
-    /** Returns the names that must not be among an agent's missing runtimes. */
+    /** Returns the names of {@link RuntimeStatus} that an agent must have. */
     public List<String> runtimes() {
         if (BuildField.isBuild(this)) {
             // Only a task with the agent's own rights may build with Docker.
@@ -249,7 +249,8 @@ public record TaskSpec(
                     ? List.of(RuntimeStatus.PROCESS, RuntimeStatus.BUILDS, RuntimeStatus.BUILDAH)
                     : List.of(RuntimeStatus.PROCESS, RuntimeStatus.BUILDS);
         }
-        var runtime = image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS;
+        var runtime =
+                options().pluginRuntime().orElse(image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS);
         var needed = options().python().isPresent() ? List.of(runtime, RuntimeStatus.PYTHON) : List.of(runtime);
         return PortFilter.isRequested(env)
                 ? Stream.concat(needed.stream(), Stream.of(RuntimeStatus.PORT_FILTER))

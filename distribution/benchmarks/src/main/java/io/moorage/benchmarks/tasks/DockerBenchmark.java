@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** From a request to a running container, and {@code docker run -d} of the same image with the same limits, alternately. */
+/** From a request to a running container, and {@code docker run -d} or {@code podman run -d} of the same image with the same limits, alternately. */
 public final class DockerBenchmark {
     private static final int MEM_MIB = 32;
     private static final Duration GAP = Duration.ofMillis(300);
@@ -21,10 +21,11 @@ public final class DockerBenchmark {
     private final BenchCluster cluster;
     private final Apps apps;
     private final TaskEvents events;
-    private final DockerCommand docker = new DockerCommand();
+    private final DockerCommand docker;
     private final Report report;
 
-    public DockerBenchmark(BenchCluster cluster, TaskEvents events, Report report) {
+    public DockerBenchmark(BenchCluster cluster, TaskEvents events, Report report, boolean podman) {
+        this.docker = new DockerCommand(podman);
         this.cluster = cluster;
         this.apps = new Apps(cluster.master());
         this.events = events;
@@ -33,7 +34,12 @@ public final class DockerBenchmark {
 
     public void measure(int count) throws IOException, InterruptedException {
         docker.makeImage(cluster.folder());
-        report.put("docker", docker.version());
+        String name = docker.name();
+        if (name.equals("podman")) {
+            cluster.moor("plugin", "install", name, "--set", "options=" + String.join(",", DockerCommand.PODMAN_OPTIONS));
+            awaitRuntime(name);
+        }
+        report.put(name, docker.version());
         // The first of either is not counted.
         ours(NUMBER_FIRST);
         plain();
@@ -44,10 +50,17 @@ public final class DockerBenchmark {
             plain.add(plain());
             report.progress("containers", i, count);
         }
-        report.latency("docker", "PUT to TASK_RUNNING, container", ours, Commits.of(apps.master()));
-        report.latency("dockerRun", "docker run -d", plain);
+        report.latency(name, "PUT to TASK_RUNNING, container", ours, Commits.of(apps.master()));
+        report.latency(name + "Run", name + " run -d", plain);
         report.single(
-                "dockerRatio", "ratio of Moorage to docker run, p50", ours.quantile(0.5) / plain.quantile(0.5), "");
+                name + "Ratio", "ratio of Moorage to %s run, p50".formatted(name), ours.quantile(0.5) / plain.quantile(0.5), "");
+    }
+
+    /** The master learns of a runtime a moment after its installation. */
+    private void awaitRuntime(String name) throws InterruptedException {
+        for (int i = 0; i < 100 && !cluster.moor("agents").contains(name); i++) {
+            events.pause(GAP);
+        }
     }
 
     /** One container at a time on either side, so that neither engine's list grows. */
@@ -73,9 +86,10 @@ public final class DockerBenchmark {
         return nanos;
     }
 
-    private static ObjectNode app(int number) {
+    private ObjectNode app(int number) {
         var app = Apps.withPort(Apps.service(Apps.path(number), "", 0.1, MEM_MIB))
                 .put("image", DockerCommand.IMAGE)
+                .put("runtime", docker.name())
                 .put("network", "host")
                 .put("stopTimeout", "0s");
         COMMAND.forEach(app.putArray("command")::add);

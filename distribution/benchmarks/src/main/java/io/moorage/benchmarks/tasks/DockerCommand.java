@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The {@code docker} command, on the engine that {@code DOCKER_HOST} names or the usual one. */
+/** The {@code docker} command, on the engine that {@code DOCKER_HOST} names or the usual one, or {@code podman} in its place. */
 final class DockerCommand {
     static final String IMAGE = "moorage-bench/busybox:1";
 
@@ -18,6 +18,19 @@ final class DockerCommand {
             FROM scratch
             COPY busybox /bin/busybox
             """;
+
+    /** The options with which Podman works on every host. Both sides of the comparison use them. */
+    static final List<String> PODMAN_OPTIONS = List.of("--cgroup-manager=cgroupfs", "--runtime=runc");
+
+    private final boolean podman;
+
+    DockerCommand(boolean podman) {
+        this.podman = podman;
+    }
+
+    String name() {
+        return podman ? "podman" : "docker";
+    }
 
     /** Makes the image from this host's busybox: no registry is asked. */
     void makeImage(Path folder) throws IOException, InterruptedException {
@@ -40,13 +53,17 @@ final class DockerCommand {
     }
 
     String version() throws InterruptedException {
-        return run("version", "--format", "{{.Server.Version}}");
+        return run("version", "--format", podman ? "{{.Client.Version}}" : "{{.Server.Version}}");
     }
 
     /** Returns the container's id once it runs. */
     String start(int memMib, List<String> command) throws InterruptedException {
         var arguments =
                 new ArrayList<>(List.of("run", "-d", "--network=host", "--memory=%dm".formatted(memMib), IMAGE));
+        if (podman) {
+            // Its defaults can exceed the host's hard limits.
+            arguments.addAll(1, List.of("--ulimit=nofile=1024:1024", "--ulimit=nproc=4096:4096", "--stop-timeout=0"));
+        }
         arguments.addAll(command);
         return run(arguments.toArray(String[]::new));
     }
@@ -55,8 +72,9 @@ final class DockerCommand {
         run("rm", "-f", id);
     }
 
-    private static String run(String... arguments) throws InterruptedException {
-        var command = new ArrayList<>(List.of("docker"));
+    private String run(String... arguments) throws InterruptedException {
+        var command = new ArrayList<>(List.of(name()));
+        command.addAll(podman ? PODMAN_OPTIONS : List.of());
         command.addAll(List.of(arguments));
         try {
             Process process = new ProcessBuilder(command)
@@ -65,16 +83,18 @@ final class DockerCommand {
             String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (process.waitFor() != 0) {
                 throw FailedException.refused(
-                        "'docker %s' failed.".formatted(arguments[0]),
-                        "See the Docker output above.",
+                        "'%s %s' failed.".formatted(name(), arguments[0]),
+                        "See its output above.",
                         "Fix the error above and rerun the benchmark.");
             }
             return printed;
         } catch (IOException absent) {
             throw FailedException.refused(
-                    "Command 'docker' not found.",
+                    "Command '%s' not found.".formatted(name()),
                     absent.toString(),
-                    "On Debian or Ubuntu: apt-get install docker.io; or use --runtime process.");
+                    podman
+                            ? "On Debian or Ubuntu: apt-get install podman runc."
+                            : "On Debian or Ubuntu: apt-get install docker.io; or use --runtime process.");
         }
     }
 }

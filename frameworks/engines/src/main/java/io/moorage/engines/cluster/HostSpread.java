@@ -89,7 +89,7 @@ final class HostSpread {
                 .or(home::name);
         return agent.state() == ClusterAgent.State.ACTIVE
                 && !member.excludedAgents().containsKey(agent.id())
-                && Collections.disjoint(agent.missingRuntimes(), spec.runtimes())
+                && agent.hasRuntimes(spec.runtimes())
                 && (spec.machines().interruptible() || !MachineAttributes.interruptible(agent.attributes()))
                 && (region.isEmpty()
                         || agent.domain()

@@ -10,7 +10,6 @@ import io.moorage.service.engine.launch.RegionDecider;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.workload.spec.Constraint;
 import io.moorage.workload.spec.TaskSpec;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,8 +60,7 @@ final class MatchingAgents {
 
     private boolean active(Known known, AppDefinition app) {
         return known.agent.state() == ClusterAgent.State.ACTIVE
-                && Collections.disjoint(
-                        known.agent.missingRuntimes(), app.spec().runtimes())
+                && known.agent.hasRuntimes(app.spec().runtimes())
                 && !(ServiceProtection.covers(app.roles().role())
                         && known.agent.missingRuntimes().contains(RuntimeStatus.FIREWALL))
                 && matches(known, app.spec());

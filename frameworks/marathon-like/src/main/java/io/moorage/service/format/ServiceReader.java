@@ -33,6 +33,7 @@ import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.NotifyField;
+import io.moorage.workload.spec.RuntimeField;
 import io.moorage.workload.spec.SecretSpec;
 import io.moorage.workload.spec.TaskCommand;
 import io.moorage.workload.spec.TaskFields;
@@ -224,6 +225,7 @@ public final class ServiceReader {
                                 List.of())
                         .withMounts(mounts)
                         .withConfinement(Confinement.read(service))
+                        .withRuntime(RuntimeField.read(service))
                         .withModels(specs.stream()
                                 .flatMap(spec -> spec.options().models().stream())
                                 .distinct()

@@ -20,6 +20,7 @@ import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.NotifyField;
+import io.moorage.workload.spec.RuntimeField;
 import io.moorage.workload.spec.TaskFields;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,6 +176,7 @@ public final class ServiceWriter {
 
     private void writePod(ObjectNode json, PodDefinition pod) {
         app.spec().user().ifPresent(user -> json.put("user", user));
+        app.spec().options().runtime().ifPresent(name -> json.put(RuntimeField.FIELD.name(), name));
         if (app.spec().options().confined()) {
             json.put(Confinement.FIELD.name(), true);
         }

@@ -95,6 +95,9 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
         AppDefinition within(AppDefinition pod) {
             return task.withNetworking(pod.networking())
                     .withSpec(task.spec()
+                            .withOptions(task.spec()
+                                    .options()
+                                    .withRuntime(pod.spec().options().runtime()))
                             .withIdentity(
                                     pod.roles().role(),
                                     TaskUsers.inherit(task.spec(), pod.spec().user()))

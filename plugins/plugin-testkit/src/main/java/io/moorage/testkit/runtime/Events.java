@@ -1,7 +1,7 @@
 package io.moorage.testkit.runtime;
 
 import io.moorage.api.ContainerId;
-import io.moorage.api.Experimental;
+import io.moorage.api.Stable;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import java.time.Duration;
@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Every event of a containerizer, in the order it came; waits for those to come. */
-@Experimental(since = "0.6")
+@Stable(since = "0.6")
 public final class Events implements ContainerListener {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.plugins;
 
+import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.hosting.PluginRefusedException;
 import java.util.List;
@@ -8,7 +9,11 @@ import java.util.Optional;
 /** The runtimes' set of active extensions. */
 public interface ExtensionRegistry extends AutoCloseable {
     /** Activates a plugin's extensions in place of its previous ones, which stay if this throws. */
-    void put(String pluginId, List<AgentExtension> extensions) throws PluginRefusedException;
+    void put(String pluginId, List<AgentExtension> extensions, List<Containerizer> runtimes)
+            throws PluginRefusedException;
+
+    /** Returns why a plugin must stay for now. Does not block. */
+    Optional<String> removalProblem(String pluginId);
 
     /** Closes a plugin's extensions and clears its failure. */
     void remove(String pluginId);

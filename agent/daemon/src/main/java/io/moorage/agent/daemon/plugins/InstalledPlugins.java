@@ -2,6 +2,7 @@ package io.moorage.agent.daemon.plugins;
 
 import io.moorage.agent.daemon.plugins.PluginDirectory.Content;
 import io.moorage.api.AgentPluginStatus;
+import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.PortFilter;
 import io.moorage.hosting.ExtensionKind;
@@ -138,6 +139,10 @@ final class InstalledPlugins {
             throw new PluginRefusedException("The plugin is built in. To turn it off, start the agent with --no-%s."
                     .formatted(id.equals(PortFilter.PLUGIN) ? id : "reclaim"));
         }
+        var problem = registry.removalProblem(id);
+        if (problem.isPresent()) {
+            throw new PluginRefusedException(problem.get());
+        }
         var last = status(id);
         if (last.isPresent()) {
             directory.delete(id);
@@ -150,7 +155,10 @@ final class InstalledPlugins {
         var id = zip.id().value();
         var loaded = loader.load(zip, settings);
         try {
-            registry.put(id, loaded.code().extensions(AgentExtension.class));
+            registry.put(
+                    id,
+                    loaded.code().extensions(AgentExtension.class),
+                    loaded.code().extensions(Containerizer.class));
         } catch (PluginRefusedException e) {
             loader.unloadLater(loaded);
             throw e;

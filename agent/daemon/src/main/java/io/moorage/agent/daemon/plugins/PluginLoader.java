@@ -2,6 +2,7 @@ package io.moorage.agent.daemon.plugins;
 
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.PluginId;
+import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.PortFilter;
@@ -82,6 +83,7 @@ final class PluginLoader {
         var code = LoadedPlugin.load(zip, ExtensionKind.AGENT, settings, LoadedPlugin.Origin.TRUSTED, unpacked);
         try {
             var provides = Stream.of(
+                            code.extensions(Containerizer.class).stream().map(runtime -> "runtime " + runtime.name()),
                             names(code, ResourceType.class, "resource"),
                             names(code, Isolator.class, "isolator"),
                             code.extensions(Isolator.class).stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.PluginId;
+import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginRefusedException;
@@ -43,7 +44,13 @@ class InstalledPluginsTest {
         boolean rejecting;
 
         @Override
-        public void put(String id, List<AgentExtension> extensions) throws PluginRefusedException {
+        public Optional<String> removalProblem(String id) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void put(String id, List<AgentExtension> extensions, List<Containerizer> runtimes)
+                throws PluginRefusedException {
             if (rejecting) {
                 throw new PluginRefusedException("The device is not ready.");
             }

@@ -105,16 +105,6 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
     }
 
     @Override
-    public boolean accepts(ContainerConfig container) {
-        return container
-                .task()
-                .container()
-                .map(ContainerInfo::image)
-                .filter(image -> !image.isEmpty())
-                .isPresent();
-    }
-
-    @Override
     public void recover(List<ContainerConfig> known, ContainerListener events) {
         ExecMarker.killOrphans(known);
         turns.post(() -> {

@@ -4,7 +4,6 @@ import io.moorage.agent.runtime.Turns;
 import io.moorage.agent.runtime.account.ImageUsers;
 import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.api.ContainerId;
-import io.moorage.api.ContainerInfo;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
@@ -81,11 +80,6 @@ public final class DockerDiscovery implements Containerizer, ImageUsers {
     @Override
     public String name() {
         return RuntimeStatus.DOCKER;
-    }
-
-    @Override
-    public boolean accepts(ContainerConfig config) {
-        return !config.task().container().map(ContainerInfo::image).orElse("").isEmpty();
     }
 
     @Override

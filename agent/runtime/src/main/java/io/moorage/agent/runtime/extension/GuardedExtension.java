@@ -165,7 +165,8 @@ final class GuardedExtension {
             case Isolator isolator -> "isolator";
             case ResourceEstimator estimator -> "estimator";
             case QosController controller -> "QoS controller";
-            default -> "resource type";
+            case ResourceType type -> "resource type";
+            default -> "extension";
         };
         return "%s '%s'".formatted(kind, name);
     }

@@ -4,6 +4,7 @@ import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.agent.runtime.account.UserIds;
+import io.moorage.agent.runtime.isolation.ExecWrapper;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusReason;
@@ -63,7 +64,7 @@ final class IsolatedContainer {
     }
 
     List<String> commandPrefix() {
-        return checkpoint.commandPrefix();
+        return ExecWrapper.of(config(), checkpoint.commandPrefix());
     }
 
     IsolatorVariables variables() {

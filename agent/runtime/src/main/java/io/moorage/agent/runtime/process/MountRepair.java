@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,7 +106,7 @@ final class MountRepair implements AutoCloseable {
     private static void mount(Path proc, Path spare, Path target) throws IOException, InterruptedException {
         try (var namespaces = new TaskNamespaces()) {
             var command = new ArrayList<>(List.of("/usr/bin/env", "-i", "PATH=" + MountNamespace.PATH));
-            command.addAll(namespaces.enter(proc, true));
+            command.addAll(namespaces.enter(proc, true, Optional.empty()));
             if (!command.contains("nsenter")) {
                 throw new IOException("the task is in the agent's namespace");
             }

@@ -12,7 +12,6 @@ import io.moorage.agent.runtime.StartGate;
 import io.moorage.agent.runtime.Turns;
 import io.moorage.agent.runtime.process.ContainerEnding.FirstProcess;
 import io.moorage.api.ContainerId;
-import io.moorage.api.ContainerInfo;
 import io.moorage.api.StatusReason;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
@@ -134,11 +133,6 @@ public final class ProcessContainerizer implements Containerizer {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public boolean accepts(ContainerConfig config) {
-        return config.task().container().map(ContainerInfo::image).orElse("").isEmpty();
     }
 
     @Override

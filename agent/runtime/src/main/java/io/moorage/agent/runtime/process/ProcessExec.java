@@ -98,12 +98,12 @@ final class ProcessExec implements ExecProcess {
         var privileges = Privileges.read(task.directory());
         var prefix = new ArrayList<>(CgroupMembership.joining(task.handle().pid(), revocable));
         prefix.addAll(privileges.limitPrefix(agent));
-        prefix.addAll(namespaces.enter(task.directory(), agent.root()));
+        prefix.addAll(namespaces.enter(task.directory(), agent.root(), user));
         var options = new ArrayList<>(privileges.setprivOptions(agent));
         user.ifPresent(who -> who.setprivOptions().stream()
                 .filter(option -> !options.contains(option))
                 .forEach(options::add));
-        if (!options.isEmpty()) {
+        if (!options.isEmpty() && !namespaces.switchesUser()) {
             prefix.add("setpriv");
             prefix.addAll(options);
             prefix.add("--");

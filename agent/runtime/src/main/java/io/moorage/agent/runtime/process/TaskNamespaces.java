@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.keeper.Descriptor;
+import io.moorage.agent.runtime.HostUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The namespaces and root directory of a task, held open so that the task cannot swap them after they are checked. */
 final class TaskNamespaces implements AutoCloseable {
@@ -18,9 +20,14 @@ final class TaskNamespaces implements AutoCloseable {
 
     private final List<Descriptor> held = new ArrayList<>();
     private final Map<String, Path> differing = new LinkedHashMap<>();
+    private boolean switchesUser;
 
-    /** Opens those of a process and returns the exec prefix that enters them; empty if all are the agent's. */
-    List<String> enter(Path process, boolean asRoot) throws IOException {
+    /**
+     * Opens those of a process and returns the exec prefix that enters them; empty if all are the agent's.
+     *
+     * @param user the task's user, if the agent switches to one
+     */
+    List<String> enter(Path process, boolean asRoot, Optional<HostUser> user) throws IOException {
         var root = hold(process.resolve("root"));
         for (var kind : KINDS) {
             var own = SELF.resolve("ns/" + kind);
@@ -31,12 +38,16 @@ final class TaskNamespaces implements AutoCloseable {
                 }
             }
         }
+        boolean ownFiles = differing.containsKey("user") || !hasHostsPrograms(root);
+        if (asRoot && ownFiles && user.filter(who -> who.uid() != 0).isPresent()) {
+            return enterAs(user.orElseThrow(), root);
+        }
         // Privileges are dropped by a program inside the namespaces, so the task must not control that program.
         if (asRoot && differing.containsKey("user")) {
             throw new IOException("the task has its own user namespace");
         }
         if (differing.containsKey("mount") || !Files.isSameFile(root, Path.of("/"))) {
-            if (!Files.isSameFile(root.resolve("usr/bin"), Path.of("/usr/bin"))) {
+            if (!hasHostsPrograms(root)) {
                 throw new IOException("the task has its own root file system");
             }
             differing.put("root", root);
@@ -49,6 +60,32 @@ final class TaskNamespaces implements AutoCloseable {
         differing.forEach((option, path) -> prefix.add("--" + option + "=" + path));
         prefix.add("--");
         return prefix;
+    }
+
+    /**
+     * Lets nsenter itself switch the user, so that none of the task's files runs as root. The command stays outside the task's user
+     * namespace, in which it would have capabilities.
+     */
+    private List<String> enterAs(HostUser user, Path root) {
+        switchesUser = true;
+        differing.remove("user");
+        differing.put("root", root);
+        differing.put("wd", root);
+        var prefix = new ArrayList<>(List.of(
+                "setpriv", "--no-new-privs", "--", "nsenter", "--setuid=" + user.uid(), "--setgid=" + user.gid()));
+        differing.forEach((option, path) -> prefix.add("--" + option + "=" + path));
+        prefix.add("--");
+        return prefix;
+    }
+
+    private static boolean hasHostsPrograms(Path root) throws IOException {
+        var programs = root.resolve("usr/bin");
+        return Files.exists(programs) && Files.isSameFile(programs, Path.of("/usr/bin"));
+    }
+
+    /** Whether the prefix has dropped all privileges already. */
+    boolean switchesUser() {
+        return switchesUser;
     }
 
     /** Whether the command will be a child of nsenter instead of replacing it. */

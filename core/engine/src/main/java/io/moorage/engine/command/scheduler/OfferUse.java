@@ -222,6 +222,7 @@ final class OfferUse {
                 .or(() -> validation.problem(task, agent.id(), isTaken, available, allowsShares(task)))
                 .or(() -> devices.problem(task, hasOwnContainer(task)))
                 .or(() -> executors.problem(task, available))
+                .or(() -> RuntimeValidation.problem(task, agent.info()))
                 .or(() -> view.capabilities().launchProblem(task, LaunchTerms.of(role, framework()), agent.info()));
     }
 

@@ -42,6 +42,9 @@ public record KindRequests(PluginHost plugins, Authority authority, PendingRespo
                             .formatted(given.principal().orElse("anonymous"), name)));
         }
         var caller = new Requester(given.principal(), given.roles(), policy, given.users());
+        if (!request.headers().containsKey(IoCall.CallKind.ADMITTED_HEADER)) {
+            caller = authority.submitting(caller);
+        }
         return responses.ask(
                 target,
                 new Request(

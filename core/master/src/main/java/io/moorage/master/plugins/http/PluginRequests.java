@@ -141,13 +141,14 @@ record PluginRequests(
             context.addBodyEndHandler(done -> recordDeletion(context, path, answerer.name()));
         }
         var id = responses.await(context, answerer);
+        var caller = master.authority().requester(Caller.of(context));
         var asked = new Request(
                 request.method().name().toUpperCase(Locale.ROOT),
                 path,
                 query,
                 headers(context),
                 Blob.of(body.getBytes()),
-                master.authority().requester(Caller.of(context)));
+                body.length() == 0 ? caller : master.authority().submitting(caller));
         if (!answerer.request(id, asked)) {
             responses.refused(id);
         }

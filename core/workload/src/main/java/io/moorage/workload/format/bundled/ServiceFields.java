@@ -7,6 +7,7 @@ import io.moorage.workload.format.Units;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.spec.Confinement;
 import io.moorage.workload.spec.NotifyField;
+import io.moorage.workload.spec.RuntimeField;
 import io.moorage.workload.spec.SpecLimits;
 import io.moorage.workload.spec.TaskFields;
 import java.time.Duration;
@@ -54,6 +55,9 @@ final class ServiceFields {
                                     .or("unlimited"))
                     .formerly("resourceLimits"));
 
+    /** The task fields that all containers of an instance have in common. */
+    private static final Set<String> WHOLE_POD = Set.of(Confinement.FIELD.name(), RuntimeField.FIELD.name());
+
     private static final Field CONTAINERS = Field.object(
                     "containers",
                     "The containers of each instance by name, which share an agent and a network. The service's task fields are their defaults; ports and checks belong to a container.",
@@ -64,7 +68,7 @@ final class ServiceFields {
                                                     "An init container runs to completion before the others. A sidecar stops after the main ones.")
                                             .byDefault("main")),
                                     PROGRAM.stream()
-                                            .filter(field -> !field.name().equals(Confinement.FIELD.name()))
+                                            .filter(field -> !WHOLE_POD.contains(field.name()))
                                             .toList(),
                                     PortFields.ALL,
                                     List.of(
@@ -88,8 +92,8 @@ final class ServiceFields {
                             .toList())
             .map("NAME", 32)
             .inheriting(PROGRAM.stream()
-                    .filter(field ->
-                            !Set.of("command", "user", Confinement.FIELD.name()).contains(field.name()))
+                    .filter(field -> !Set.of("command", "user").contains(field.name()))
+                    .filter(field -> !WHOLE_POD.contains(field.name()))
                     .toList());
 
     private static final Field UPDATE = Field.object(

@@ -1,0 +1,25 @@
+package io.moorage.agent.runtime.isolation;
+
+import io.moorage.api.RuntimeStatus;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Chooses the wrapper of a command that enters a running task. */
+public final class ExecWrapper {
+    /** The choice rests on the isolator's words alone, because a task can make its processes look like anything. */
+    private static final Pattern CREATES_NAMESPACES = Pattern.compile("(.*/)?(bwrap|unshare)");
+
+    private ExecWrapper() {}
+
+    /**
+     * Returns the isolators' command prefix, whose restrictions the command must get too. A prefix that creates namespaces is left out
+     * for a process task: the command joins the task's, in which it could not create them again.
+     */
+    public static List<String> of(ContainerConfig config, List<String> commandPrefix) {
+        return config.runtime().equals(RuntimeStatus.PROCESS)
+                        && commandPrefix.stream().anyMatch(CREATES_NAMESPACES.asMatchPredicate())
+                ? List.of()
+                : commandPrefix;
+    }
+}

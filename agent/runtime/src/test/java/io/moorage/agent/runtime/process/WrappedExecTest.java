@@ -1,0 +1,55 @@
+package io.moorage.agent.runtime.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.extension.ExtendedRuntime;
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ExitStatus;
+import io.moorage.testing.Await;
+import io.moorage.testkit.runtime.ExecResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Commands in process tasks that an isolator's command prefix has put into namespaces. */
+@Tag("gate")
+@Tag("root")
+@Tag("isolation")
+class WrappedExecTest {
+    private static final String SCRIPT = "id -un; readlink /proc/self/ns/net /proc/self/ns/mnt; grep CapEff /proc/self/status; test -w /var/tmp; echo $?";
+
+    @ParameterizedTest
+    @CsvSource({
+        "root, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --cap-drop ALL --",
+        "nobody, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --",
+        "nobody, /usr/bin/unshare --map-current-user --net --mount"
+    })
+    void shouldSeeWhatTheTaskSees(String user, String prefix, @TempDir Path directory) throws Exception {
+        Files.setAttribute(directory, "unix:mode", 0755);
+        var config = ProcessConfig.in(directory.resolve("keeper")).with(HostUsers.named());
+        var agent = new ExtendedRuntime(directory, Await.TIMEOUT, plugins -> new ProcessContainerizer(config, List.of(), plugins))
+                .recover(List.of());
+        try {
+            agent.put("wrapper", launch -> launch.unchanged().withCommandPrefix(List.of(prefix.split(" ", -1))));
+            var id = agent.launch(ExtendedRuntime.shell("")
+                    .command(CommandInfo.shell(SCRIPT + "; exec sleep 600", Map.of()).as(Optional.of(user))));
+            long pid = agent.events.started(id).pid();
+            var seen = Await.until("the task has described itself", () -> Files.readString(agent.sandbox(id).resolve("stdout")), text -> text.lines().count() == 5);
+
+            var result = ExecResult.of(agent.runtime.exec(agent.launched.getFirst(), pid, ExecResult.shell(SCRIPT, Optional.empty())));
+
+            assertThat(result).isEqualTo(new ExecResult(seen, "", new ExitStatus.Exited(0)));
+            assertThat(seen).startsWith(user).doesNotContain(Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString());
+        } finally {
+            agent.close();
+            KeeperContainers.end(directory, agent.launched);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.moorage</groupId>
+    <artifactId>moorage-agent-plugin-parent</artifactId>
+    <version>0.5.0-SNAPSHOT</version>
+    <relativePath>../agent-plugin-parent/pom.xml</relativePath>
+  </parent>
+  <artifactId>moorage-podman</artifactId>
+  <name>Moorage :: Podman plugin</name>
+  <description>A runtime that runs images with the podman command.</description>
+
+  <build>
+    <finalName>podman</finalName>
+  </build>
+</project>
