@@ -37,7 +37,10 @@ public final class RegistrationCheck {
         }
         if (info.runtimes().size() > Capabilities.COUNT_MAX
                 || info.runtimes().stream()
-                        .anyMatch(runtime -> runtime.name().length() > Capabilities.NAME_LENGTH_MAX)) {
+                        .anyMatch(runtime -> runtime.name().length() > Capabilities.NAME_LENGTH_MAX
+                                || runtime.features().size() > Capabilities.COUNT_MAX
+                                || runtime.features().stream()
+                                        .anyMatch(name -> name.length() > Capabilities.NAME_LENGTH_MAX))) {
             return Optional.of(
                     "Cannot register the agent: it may advertise at most %d runtimes with names of %d characters."
                             .formatted(Capabilities.COUNT_MAX, Capabilities.NAME_LENGTH_MAX));

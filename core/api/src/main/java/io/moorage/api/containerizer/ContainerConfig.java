@@ -6,6 +6,7 @@ import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.NamedNetwork;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SettingVariables;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
@@ -130,7 +131,7 @@ public record ContainerConfig(
      */
     @Experimental(since = "0.6")
     public String runtime() {
-        return RuntimeFeatures.runtimeOf(task);
+        return TaskSettings.of(task).runtime().orElse(hasImage() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS);
     }
 
     /** Returns whether the container has an image. */

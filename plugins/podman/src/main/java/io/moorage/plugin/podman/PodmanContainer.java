@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
@@ -38,6 +39,7 @@ final class PodmanContainer {
     private final String name;
     private volatile boolean watched = true;
     private volatile Optional<ProcessHandle> first = Optional.empty();
+    private volatile CompletableFuture<?> finished = CompletableFuture.completedFuture(true);
     private Optional<Process> pull = Optional.empty();
     private String stopSignal = "";
     private int lastSignal;
@@ -50,7 +52,7 @@ final class PodmanContainer {
     }
 
     void launch() {
-        Podman.inBackground("watch a container", () -> {
+        follow(() -> {
             try {
                 start(image());
             } catch (IOException | RuntimeException e) {
@@ -68,7 +70,18 @@ final class PodmanContainer {
     }
 
     void adopt() {
-        Podman.inBackground("watch a container", () -> watch(false));
+        follow(() -> watch(false));
+    }
+
+    private void follow(Runnable work) {
+        finished = CompletableFuture.runAsync(
+                work, Thread.ofPlatform().daemon().name("podman-container")::start);
+    }
+
+    /** Removes the container once its thread has ended, which could otherwise still create it. */
+    void remove() {
+        stopWatching();
+        var unused = finished.whenComplete((nothing, error) -> podman.removeLater(name));
     }
 
     /** Returns the ID of the image, which is pulled if necessary. */

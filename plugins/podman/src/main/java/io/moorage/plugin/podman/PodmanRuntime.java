@@ -125,10 +125,7 @@ public final class PodmanRuntime implements Containerizer, Configurable {
 
     @Override
     public void remove(ContainerId containerId) {
-        Optional.ofNullable(containers.remove(containerId)).ifPresent(container -> {
-            container.stopWatching();
-            podman.removeLater(podman.nameOf(containerId));
-        });
+        Optional.ofNullable(containers.remove(containerId)).ifPresent(PodmanContainer::remove);
     }
 
     @Override

@@ -79,7 +79,11 @@ final class PreparedLaunches {
             throw new IOException("runtime '%s' cannot apply an isolator's wrapper command".formatted(config.runtime()));
         }
         var task = isolated(config, isolation);
-        var problem = RuntimeFeatures.problem(features, task, ofTeam.test(config.containerId()));
+        // The task of a custom executor's container is the executor's program by now.
+        var program = task.toBuilder()
+                .executor(task.executor().filter(executor -> !executor.custom()))
+                .build();
+        var problem = RuntimeFeatures.problem(features, program, ofTeam.test(config.containerId()));
         if (problem.isPresent()) {
             throw new IOException(problem.get());
         }
