@@ -4,6 +4,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.containerizer.ContainerEvent;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 
 /**
@@ -20,7 +21,9 @@ record ContainerState(boolean started, boolean running, long pid, ExitStatus exi
 
     static ContainerState read(Podman podman, String name) throws IOException {
         try {
-            return parse(podman.runLocked(name, List.of("container", "inspect", FORMAT, name)));
+            var line = podman.runLocked(name, List.of("container", "inspect", FORMAT, name));
+            // With cgroups v1, conmon may leave this file only in its working directory, where Podman does not look.
+            return parse(line, Files.exists(podman.directoryOf(name).resolve("oom")));
         } catch (IOException e) {
             if (String.valueOf(e.getMessage()).contains("no such container")) {
                 return ABSENT;
@@ -29,7 +32,7 @@ record ContainerState(boolean started, boolean running, long pid, ExitStatus exi
         }
     }
 
-    static ContainerState parse(String line) throws IOException {
+    static ContainerState parse(String line, boolean outOfMemory) throws IOException {
         if (!line.matches("(\\w+,){2}\\d+,\\w+,-?\\d+,\\w+,[^,]*,[^,]*")) {
             throw new IOException("Podman describes the container as '%.200s'".formatted(line));
         }
@@ -39,7 +42,7 @@ record ContainerState(boolean started, boolean running, long pid, ExitStatus exi
         if (Boolean.parseBoolean(fields[3]) || code < 0) {
             exit = new ExitStatus.Unknown();
         } else {
-            exit = code != 0 && Boolean.parseBoolean(fields[5]) ? new ExitStatus.OutOfMemory() : new ExitStatus.Exited(code);
+            exit = code != 0 && (outOfMemory || Boolean.parseBoolean(fields[5])) ? new ExitStatus.OutOfMemory() : new ExitStatus.Exited(code);
         }
         return new ContainerState(
                 !Boolean.parseBoolean(fields[0]),

@@ -44,7 +44,9 @@ final class PodmanExec implements ExecProcess {
                 .forEach((name, value) -> arguments.add("--env=" + name + "=" + value));
         arguments.add(container);
         arguments.addAll(request.argv());
-        client = podman.builder(arguments).start();
+        client = podman.builder(arguments)
+                .directory(podman.directoryOf(container).toFile())
+                .start();
         request.terminal().ifPresent(this::resize);
     }
 
