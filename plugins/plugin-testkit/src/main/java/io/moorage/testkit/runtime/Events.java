@@ -57,9 +57,9 @@ public final class Events implements ContainerListener {
                 }
             }
             long leftMillis = (until - System.nanoTime()) / 1_000_000;
-            if (leftMillis <= 0) {
+            if (leftMillis <= 0 || of(id).stream().anyMatch(ContainerEvent.Failed.class::isInstance)) {
                 throw new AssertionError(
-                        "No %s of %s within %s, but %s".formatted(kind.getSimpleName(), id, DEADLINE, of(id)));
+                        "No %s of %s, but %s".formatted(kind.getSimpleName(), id, of(id)));
             }
             try {
                 wait(leftMillis);

@@ -128,11 +128,14 @@ record RunOptions(Podman podman, ContainerConfig config) {
     /** Podman's defaults can exceed the agent's hard limits, and the container then fails to start. */
     private static List<String> ulimits() throws IOException {
         var names = Map.of("open files", "nofile", "processes", "nproc");
+        // Podman lowers its own limit of processes to this.
+        long pids = Long.parseLong(Files.readAllLines(Path.of("/proc/sys/kernel/pid_max")).getFirst());
+        var ceilings = Map.of("open files", ULIMIT_MAX, "processes", pids);
         return Pattern.compile("Max (open files|processes) +\\w+ +(\\d+)")
                 .matcher(Files.readString(Path.of("/proc/self/limits")))
                 .results()
                 .map(row -> "--ulimit=%s=%d:%2$d"
-                        .formatted(names.get(row.group(1)), Math.min(ULIMIT_MAX, Long.parseLong(row.group(2)))))
+                        .formatted(names.get(row.group(1)), Math.min(ceilings.getOrDefault(row.group(1), pids), Long.parseLong(row.group(2)))))
                 .toList();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.HostConfig;
 import io.moorage.agent.runtime.Sandbox;
-import io.moorage.agent.runtime.contract.ContainerizerContract;
+import io.moorage.agent.runtime.contract.BuiltInRuntimeContract;
 import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What every runtime promises, by a real engine. */
 @Tag("docker")
 @Tag("scenarios")
-class DockerContainerizerTest extends ContainerizerContract {
+class DockerContainerizerTest extends BuiltInRuntimeContract {
     private static final List<Parameter> IN_SANDBOX = List.of(new Parameter("workdir", ContainerMounts.SANDBOX));
 
     protected static DockerEngine engine;

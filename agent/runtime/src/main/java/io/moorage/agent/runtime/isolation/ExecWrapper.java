@@ -18,8 +18,13 @@ public final class ExecWrapper {
      */
     public static List<String> of(ContainerConfig config, List<String> commandPrefix) {
         return config.runtime().equals(RuntimeStatus.PROCESS)
-                        && commandPrefix.stream().anyMatch(CREATES_NAMESPACES.asMatchPredicate())
+                        && countTools(commandPrefix) > 0
                 ? List.of()
                 : commandPrefix;
+    }
+
+    /** Returns how many words of a command line name a program that creates namespaces. */
+    public static long countTools(List<String> words) {
+        return words.stream().filter(CREATES_NAMESPACES.asMatchPredicate()).count();
     }
 }

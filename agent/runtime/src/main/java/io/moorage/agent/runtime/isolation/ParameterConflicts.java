@@ -7,6 +7,7 @@ import io.moorage.api.DockerOptions;
 import io.moorage.api.isolation.DockerLimits;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Mount;
+import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.isolation.Preparation.Isolation;
 import java.nio.file.Path;
 import java.util.List;

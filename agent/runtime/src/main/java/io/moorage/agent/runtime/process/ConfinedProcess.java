@@ -1,14 +1,18 @@
 package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.runtime.HandedOver;
+import io.moorage.agent.runtime.isolation.ExecWrapper;
 import io.moorage.agent.runtime.isolation.ShellEntry;
+import io.moorage.api.CommandInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /** The first process of a task that has passed through all command wrappers, and so has all of its restrictions. */
 record ConfinedProcess(ProcessHandle handle) {
@@ -17,10 +21,24 @@ record ConfinedProcess(ProcessHandle handle) {
 
     /** Finds the process at or below the keeper's child. Waits while only wrappers run. */
     static ConfinedProcess below(long pid) throws IOException {
+        return below(pid, any -> true);
+    }
+
+    /** Likewise, but also passes a wrapper that creates namespaces, which may stay outside them as the command's parent. */
+    static ConfinedProcess inNamespacesBelow(long pid, CommandInfo command) throws IOException {
+        long own = ExecWrapper.countTools(command.arguments().isEmpty() ? List.of(command.value()) : command.arguments());
+        return below(
+                pid,
+                process -> Invocation.of(process.handle.pid(), POLL)
+                        .filter(started -> ExecWrapper.countTools(started.argv()) <= own)
+                        .isPresent());
+    }
+
+    private static ConfinedProcess below(long pid, Predicate<ConfinedProcess> suits) throws IOException {
         var first = ProcessHandle.of(pid);
         long deadline = System.nanoTime() + START_MAX.toNanos();
         while (first.filter(ProcessHandle::isAlive).isPresent() && System.nanoTime() - deadline < 0) {
-            var found = search(first.orElseThrow());
+            var found = search(first.orElseThrow(), process -> process.pastWrappers() && suits.test(process));
             if (found.isPresent()) {
                 return found.get();
             }
@@ -29,17 +47,17 @@ record ConfinedProcess(ProcessHandle handle) {
         throw new IOException("the task's command is not running, or the agent may not inspect it");
     }
 
-    private static Optional<ConfinedProcess> search(ProcessHandle from) {
+    private static Optional<ConfinedProcess> search(ProcessHandle from, Predicate<ConfinedProcess> isCommand) {
         var own = new ConfinedProcess(from);
-        if (own.pastWrappers()) {
+        if (isCommand.test(own)) {
             return Optional.of(own);
         }
         // The process may have become the command meanwhile. What was found is then only a child of it, which may exit
         // at once.
         return from.children()
-                .flatMap(child -> search(child).stream())
+                .flatMap(child -> search(child, isCommand).stream())
                 .findFirst()
-                .map(found -> own.pastWrappers() ? own : found);
+                .map(found -> isCommand.test(own) ? own : found);
     }
 
     /** Wrappers and their children still have the task's variables in the packed form of {@code HandedOver}. */

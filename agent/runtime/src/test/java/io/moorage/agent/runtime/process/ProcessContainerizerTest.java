@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.contract.ContainerizerContract;
+import io.moorage.agent.runtime.contract.BuiltInRuntimeContract;
 import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Plain processes without any isolation, as an unprivileged agent runs them; a real keeper. */
 @Tag("scenarios")
 @Tag("system")
-class ProcessContainerizerTest extends ContainerizerContract {
+class ProcessContainerizerTest extends BuiltInRuntimeContract {
     /** Holds the keeper that the tests of a class share, because starting its JVM takes longer than most of them. */
     @TempDir
     private static Path shared;
