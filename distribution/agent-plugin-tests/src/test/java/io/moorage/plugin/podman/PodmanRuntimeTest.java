@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
 @Tag("podman")
 @Tag("root")
 class PodmanRuntimeTest extends ContainerizerContract {
