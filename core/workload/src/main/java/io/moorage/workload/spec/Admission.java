@@ -35,10 +35,16 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
                 spec.options().token().isPresent()
                         ? spec.withSubmitter(caller.users().submitter())
                         : spec,
-                violation(caller, spec)
-                        .or(() -> spec.options()
-                                .runtime()
-                                .flatMap(any -> RuntimeField.violation(caller, spec, stored, sampleTask(spec)))));
+                violation(caller, spec).or(() -> runtimeViolation(caller, spec, stored)));
+    }
+
+    /**
+     * Returns an error message if no agent has the specification's runtime, or that cannot run its tasks.
+     *
+     * @since 0.6
+     */
+    public static Optional<String> runtimeViolation(Requester caller, TaskSpec spec, Optional<TaskSpec> stored) {
+        return spec.options().runtime().flatMap(any -> RuntimeField.violation(caller, spec, stored, sampleTask(spec)));
     }
 
     /**

@@ -293,6 +293,10 @@ final class JointChange {
                         ? admission.spec().withSubmitter(turn.caller().users().submitter())
                         : admission.spec());
         DefinitionRules.policy(turn.caller(), admitted).ifPresent(this::refuse);
+        admitted.tasks().stream()
+                .flatMap(task -> Admission.runtimeViolation(turn.caller(), task.spec(), stored.map(AppDefinition::spec)).stream())
+                .findFirst()
+                .ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
         var role = admitted.roles().role();
         if (stored.filter(old -> old.roles().role().equals(role)).isEmpty()) {
             turn.caller()
