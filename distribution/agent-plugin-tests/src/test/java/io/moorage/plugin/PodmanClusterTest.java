@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.plugin.podman.PodmanStore;
+import io.moorage.testing.Await;
 import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +41,7 @@ class PodmanClusterTest {
     }
 
     @Test
-    void shouldRunServicesAndJobsOnceAnAgentHasTheRuntime() throws Exception {
+    void shouldRunServicesAndJobsThroughARestartAndAnUpgrade() throws Exception {
         var web = definition("web", """
                 kind: service
                 command: mkdir /www; echo hello >/www/index.html; echo serving; httpd -f -p 8080 -h /www
@@ -66,6 +68,25 @@ class PodmanClusterTest {
                 command: cd $MESOS_SANDBOX; wget -qO- web.moorage:8080 >answer || (sleep 3; wget -qO- web.moorage:8080 >answer); mv answer job.report; until [ -e go ]; do sleep 0.1; done; exit 42
                 """));
         assertThat(cluster.report("job")).containsExactly("hello");
+        var sandbox = Path.of(cluster.run(List.of("find", cluster.home.toString(), "-name", "job.report"))).getParent();
+        cluster.restart(() -> {
+            Files.createFile(sandbox.resolve("go"));
+            Await.until("the job has exited", () -> containers("{{.ExitCode}}").contains("42"));
+            return true;
+        });
+        PrivateCluster.AWAIT.until("the job's exit code is known", () -> moor("explain", "job"), text -> text.contains("status 42"));
+
+        moor("plugin", "restart", "podman");
+        assertThat(cluster.awaitHealthy("web").at("/app/tasks/0/id")).isEqualTo(task.path("id"));
+        assertThat(cluster.exec("web", "echo again")).containsExactly("again");
+
+        cluster.reset();
+        Await.until("no container is left", () -> containers("{{.ID}}").isEmpty());
+    }
+
+    /** Podman must see the containers' network namespaces, which only the cluster's mount namespace has. */
+    private String containers(String format) throws Exception {
+        return cluster.run(List.of(("podman," + store.options() + ",ps,--all,--format=" + format).split(",", -1)));
     }
 
     private String definition(String id, String fields) throws IOException {

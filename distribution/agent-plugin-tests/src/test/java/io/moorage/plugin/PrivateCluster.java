@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** {@code moor up} in its own network and mount namespaces, so that nothing changes on the host. */
@@ -53,6 +54,13 @@ final class PrivateCluster {
     /** Kills the master and the agent, and starts them again. */
     void restart() throws IOException {
         cluster.kill();
+        cluster.startAgain();
+    }
+
+    /** Likewise, with work while they are down. */
+    void restart(Callable<?> meanwhile) throws Exception {
+        cluster.kill();
+        meanwhile.call();
         cluster.startAgain();
     }
 

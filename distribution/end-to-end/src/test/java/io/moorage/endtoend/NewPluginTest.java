@@ -47,8 +47,10 @@ class NewPluginTest {
         shell.output("mkdir ~/moorage && tar -xzf '%s' -C ~/moorage --strip-components 1".formatted(archive));
         shell.output(UP);
         shell.output(MOOR + "plugin new %s ~/mine".formatted(kind));
+        // A new runtime omits the optional parts of its contract.
         assertThat(shell.output("mvn -B package"))
-                .containsPattern("Tests run: [1-9][0-9]*, Failures: 0, Errors: 0, Skipped: 0");
+                .containsPattern("Tests run: [1-9][0-9]*, Failures: 0, Errors: 0, Skipped: "
+                        + (kind.equals("runtime") ? "" : "0"));
     }
 
     @ParameterizedTest
@@ -105,6 +107,17 @@ class NewPluginTest {
                                     "for jar in ~/.m2/repository/io/moorage/*/*/*-{sources,javadoc}.jar; do $JAVA_HOME/bin/jar tf $jar; done"))
                     .contains("/Isolator.java", "/Isolator.html", "/TurnScheduler.html", "/IsolatorContract.html")
                     .doesNotContain("/SpecReader.");
+        }
+    }
+
+    @Test
+    void shouldRunATaskInANewRuntime() throws IOException {
+        try (var shell = new AuthorShell("mine")) {
+            install(shell, "runtime", "mine 1.0 is running");
+            shell.await(MOOR + "agents", "mine");
+            shell.output(MOOR + "run service.json");
+
+            shell.await(MOOR + "logs mine-demo", "hello from");
         }
     }
 
