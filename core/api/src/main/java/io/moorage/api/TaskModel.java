@@ -14,15 +14,7 @@ import java.util.stream.Stream;
 public record TaskModel(String path, ModelSource source, Optional<String> secret) {
     public static final int MODELS_MAX = 16;
 
-    /** The start of the message of a {@code TASK_STARTING} update while the agent downloads a model. */
-    public static final String DOWNLOADING = "Downloading model ";
-
     private static final int PATH_LENGTH_MAX = 256;
-
-    /** Returns whether the status reports a download. The agent repeats it every few seconds. */
-    public static boolean isDownloading(TaskStatus status) {
-        return status.state() == TaskState.TASK_STARTING && status.message().startsWith(DOWNLOADING);
-    }
 
     public Optional<SecretReference> secretReference() {
         return secret.map(name -> new SecretReference(name, Optional.empty()));

@@ -85,6 +85,7 @@ class RollbackTargetTest extends RequestScenario {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "Preparing (secrets): Waiting for secrets.",
                 "Installing the Python environment.",
                 "Pulling image 'next': 1 of 3 layers.",
                 "Loading image 'next'.",

@@ -6,7 +6,6 @@ import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskId;
-import io.moorage.api.TaskModel;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.framework.model.Result;
@@ -158,7 +157,7 @@ class RolloutTest extends DeploymentScenario {
                     TaskState.TASK_STARTING,
                     StatusSource.EXECUTOR,
                     Optional.empty(),
-                    TaskModel.DOWNLOADING + "'hf://o/n': 1.0 MiB.",
+                    "Preparing (models): Downloading model 'hf://o/n': 1.0 MiB.",
                     Optional.empty(),
                     host.now(),
                     Optional.empty(),

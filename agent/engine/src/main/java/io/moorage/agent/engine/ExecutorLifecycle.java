@@ -2,7 +2,7 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
-import io.moorage.api.TaskModel;
+import io.moorage.api.TaskPreparation;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.SigtermScope;
@@ -37,7 +37,9 @@ final class ExecutorLifecycle {
     /** Why containers are being destroyed. Not journalled, so that a kill for disk usage needs no disk space. */
     private final Map<ContainerId, Termination.Violation> violations = new HashMap<>();
 
-    private final Map<ContainerId, Instant> progressReported = new HashMap<>();
+    private final Map<ContainerId, Reported> progressReported = new HashMap<>();
+
+    private record Reported(Instant at, String message) {}
 
     ExecutorLifecycle(AgentConfig config, Timers timers, Streams streams, Session session, ExecutorTasks connections) {
         this.config = config;
@@ -105,12 +107,15 @@ final class ExecutorLifecycle {
 
     private boolean progressDue(Turn turn, ContainerEvent.Progress progress) {
         var id = progress.containerId();
-        var last = progressReported.computeIfAbsent(id, unused -> turn.now());
-        // Users watch a download, and the runtime sets the pace of its reports.
-        boolean due = progress.message().startsWith(TaskModel.DOWNLOADING)
-                || Duration.between(last, turn.now()).abs().compareTo(PROGRESS_INTERVAL) >= 0;
+        var next = new Reported(turn.now(), progress.message());
+        var last = progressReported.computeIfAbsent(id, unused -> next);
+        // Users watch the steps, whose runner sets the pace of its reports.
+        boolean advanced = TaskPreparation.isStepReport(next.message)
+                && !next.message.equals(last.message)
+                && task(turn, id).filter(task -> task.pending().isEmpty()).isPresent();
+        boolean due = advanced || Duration.between(last.at, next.at).abs().compareTo(PROGRESS_INTERVAL) >= 0;
         if (due) {
-            progressReported.put(id, turn.now());
+            progressReported.put(id, next);
         }
         return due;
     }

@@ -1,7 +1,7 @@
 package io.moorage.master.lists;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.TaskModel;
+import io.moorage.api.TaskPreparation;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.explain.Cause;
 import io.moorage.master.explain.Remedies;
@@ -31,7 +31,7 @@ final class RowExplainer {
     private final Map<List<String>, List<Remedies.Reported>> demands = new HashMap<>();
 
     /** By kind and workload ID. */
-    private final Map<List<String>, List<Cause>> downloads = new HashMap<>();
+    private final Map<List<String>, List<Cause>> preparations = new HashMap<>();
 
     RowExplainer(Viewer viewer, TaskSource tasks, Remedies remedies) {
         causes = new WorkloadCauses(viewer.state(), viewer.sight(), remedies);
@@ -53,8 +53,8 @@ final class RowExplainer {
                 .forEach(agent -> agent.tasks()
                         .values()
                         .forEach(task -> task.status()
-                                .filter(status -> task.latest() == status.state() && TaskModel.isDownloading(status))
-                                .ifPresent(status -> downloads
+                                .filter(status -> task.latest() == status.state() && TaskPreparation.isReport(status))
+                                .ifPresent(status -> preparations
                                         .computeIfAbsent(tasks.kindAndWorkload(task), key -> new ArrayList<>())
                                         .add(new Cause(
                                                 Cause.Type.STATUS,
@@ -84,11 +84,11 @@ final class RowExplainer {
     }
 
     private List<Cause> of(WorkloadRow row) {
-        var downloading = downloads.getOrDefault(List.of(row.kind(), row.id()), List.of()).stream()
+        var preparing = preparations.getOrDefault(List.of(row.kind(), row.id()), List.of()).stream()
                 .distinct()
                 .sorted(Comparator.comparing(Cause::message))
                 .limit(DOWNLOADS_MAX);
-        return Stream.concat(downloading, ofScheduler(row).stream()).toList();
+        return Stream.concat(preparing, ofScheduler(row).stream()).toList();
     }
 
     private List<Cause> ofScheduler(WorkloadRow row) {

@@ -7,8 +7,6 @@ import io.moorage.agent.daemon.disk.DiskSpace;
 import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.reclaim.ReclaimHost;
-import io.moorage.agent.runtime.CappedContainerizer;
-import io.moorage.agent.runtime.GangContainerizer;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.build.ImageBuilds;
 import io.moorage.agent.runtime.build.LayerCaches;
@@ -16,13 +14,16 @@ import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.agent.runtime.extension.PluginIsolation;
 import io.moorage.agent.runtime.extension.ReclaimExtensions;
+import io.moorage.agent.runtime.fetch.FetchStep;
 import io.moorage.agent.runtime.fetch.Fetcher;
-import io.moorage.agent.runtime.fetch.FetchingContainerizer;
 import io.moorage.agent.runtime.files.FileUpdates;
 import io.moorage.agent.runtime.forwarder.TaskSockets;
 import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
+import io.moorage.agent.runtime.launch.CpuCapStep;
+import io.moorage.agent.runtime.launch.GangStep;
+import io.moorage.agent.runtime.launch.LaunchPipeline;
 import io.moorage.agent.runtime.model.TaskModels;
 import io.moorage.agent.runtime.plugged.PluginRuntimes;
 import io.moorage.agent.runtime.process.PrivateViews;
@@ -83,7 +84,7 @@ public final class AgentPart {
     private final LayerCaches layers;
     private final ImageBuilds builds;
     private final TaskModels models;
-    private final List<Containerizer> runtimes;
+    private final LaunchPipeline pipeline;
     private boolean meshed;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
     private final CompletableFuture<Function<ContainerId, Optional<LaunchTerms>>> terms = new CompletableFuture<>();
@@ -140,7 +141,7 @@ public final class AgentPart {
                 layers);
         processes.ifPresent(runtime -> runtime.switchUsersWith(builds::userSwitch));
         models = models(data.resolve("work").toAbsolutePath().normalize());
-        runtimes = runtimes(processes, ip);
+        pipeline = pipeline(processes, ip);
     }
 
     /** Waits until the agent has read its journal. */
@@ -165,7 +166,7 @@ public final class AgentPart {
 
     /** Closes the runtimes of an agent that was not started. */
     public void discard() {
-        runtimes.forEach(Containerizer::close);
+        pipeline.close();
     }
 
     /** Starts the agent, which then owns the runtimes. */
@@ -219,7 +220,7 @@ public final class AgentPart {
         try {
             var agent = Agent.start(
                     settings,
-                    runtimes,
+                    List.of(pipeline),
                     new ProbedHealth(settings, plugins.probes(new SandboxCommands(users, names::hostsFile, views))),
                     new HostView(
                             host::usage,
@@ -300,26 +301,23 @@ public final class AgentPart {
                 : certificate.present();
     }
 
-    private List<Containerizer> runtimes(Optional<ProcessContainerizer> processes, String ip) {
+    private LaunchPipeline pipeline(Optional<ProcessContainerizer> processes, String ip) {
         var runtimes = new ArrayList<Containerizer>();
         processes.ifPresent(runtimes::add);
         host.docker().ifPresent(runtimes::add);
         runtimes.add(host.ofPlugins());
-        runtimes.replaceAll(host.names()::attach);
-        runtimes.replaceAll(host.plugins()::attach);
-        if (flags.capCpus()) {
-            runtimes.replaceAll(CappedContainerizer::new);
-        }
-        runtimes.replaceAll(runtime -> new GangContainerizer(runtime, ip));
-        runtimes.replaceAll(secrets::attach);
-        runtimes.replaceAll(builds::attach);
-        runtimes.replaceAll(runtime -> models.attach(runtime, users));
-        runtimes.replaceAll(runtime -> new FetchingContainerizer(runtime, fetcher, users));
-        if (processes.isPresent()) {
-            runtimes.set(0, host.python().attach(runtimes.getFirst(), this::grantsOf));
-        }
-        runtimes.replaceAll(builds::assignUsers);
-        return runtimes;
+        return new LaunchPipeline(
+                runtimes,
+                List.of(
+                        List.of(builds.userStep()),
+                        List.of(host.python().step(this::grantsOf), new FetchStep(fetcher, users), models.step(users)),
+                        List.of(builds.step()),
+                        // Secrets follow the downloads, so that they are current when the task starts.
+                        List.of(secrets.step()),
+                        flags.capCpus() ? List.of(new GangStep(ip), new CpuCapStep()) : List.of(new GangStep(ip)),
+                        List.of(host.plugins().step()),
+                        host.names().step().stream().toList()),
+                LaunchPipeline.Timing.DEFAULT);
     }
 
     /** Where the agent of that data keeps what its isolators remember. */

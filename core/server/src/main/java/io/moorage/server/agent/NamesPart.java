@@ -4,12 +4,12 @@ import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.forwarder.ForwarderDirectory;
 import io.moorage.agent.runtime.forwarder.ForwarderProcess;
+import io.moorage.agent.runtime.launch.LaunchStep;
 import io.moorage.agent.runtime.names.NameService;
 import io.moorage.agent.runtime.names.TaskNames;
 import io.moorage.agent.runtime.python.InstallContainer;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.discovery.ServiceAddresses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,8 +56,8 @@ final class NamesPart {
         return service.isPresent() ? service.get() : TaskNames.Source.NONE;
     }
 
-    Containerizer attach(Containerizer runtime) {
-        return service.map(names -> names.attach(runtime)).orElse(runtime);
+    Optional<LaunchStep> step() {
+        return service.map(NameService::step);
     }
 
     Optional<Path> hostsFile(ContainerConfig container) {

@@ -7,6 +7,7 @@ import io.moorage.agent.runtime.extension.ExtensionException;
 import io.moorage.agent.runtime.extension.PluginIsolation;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
+import io.moorage.agent.runtime.launch.LaunchPipeline;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
 import io.moorage.api.AgentId;
@@ -81,7 +82,7 @@ public final class IsolatorBenchmark {
                 List.of(new PortsIsolator(), CgroupIsolator.detect(directory)),
                 plugins.prepared());
         try (extensions;
-                var runtime = plugins.attach(processes)) {
+                var runtime = LaunchPipeline.of(processes, plugins.step())) {
             runtime.recover(List.of(), this::onEvent);
             try {
                 var order = new ArrayList<>(variants);

@@ -2,7 +2,7 @@ package io.moorage.service.engine;
 
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskId;
-import io.moorage.api.TaskModel;
+import io.moorage.api.TaskPreparation;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.service.model.AppId;
@@ -17,15 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The time in which agents download or install something for an app's instances. The program has not run yet, so this time
+ * The time in which agents prepare an app's instances. The program has not run yet, so this time
  * does not count against a deadline. It is not stored, because deadlines start again after a failover too.
  */
 final class Preparations {
-    /** How the agents' reports begin. They repeat these once a minute, and fail a step that stalls. */
-    private static final List<String> STEPS = List.of("Installing ", "Pulling image ", "Loading image ", "Fetching ");
-
+    /** Agents repeat their reports once a minute, and fail a step that stalls. */
     private static final Duration REPORT_COVERS = Duration.ofSeconds(75);
-    private static final Duration MODEL_REPORT_COVERS = Duration.ofSeconds(10);
 
     private final Map<AppId, Preparing> apps = new HashMap<>();
 
@@ -49,7 +46,8 @@ final class Preparations {
 
     /** Takes any status of a task, and returns whether it began, continued or ended a preparation. */
     boolean reported(AppId id, TaskStatus status, Instant now) {
-        var report = covered(status).map(time -> new Report(status.message(), now.plus(time)));
+        var report = Optional.of(new Report(status.message(), now.plus(REPORT_COVERS)))
+                .filter(any -> TaskPreparation.isReport(status));
         var known = apps.get(id);
         // A reconciliation repeats the state without the agent's message.
         boolean repeated = status.source() == StatusSource.MASTER
@@ -65,15 +63,6 @@ final class Preparations {
                 .max(Comparator.naturalOrder())
                 .orElse(now);
         return true;
-    }
-
-    private static Optional<Duration> covered(TaskStatus status) {
-        if (TaskModel.isDownloading(status)) {
-            return Optional.of(MODEL_REPORT_COVERS);
-        }
-        return Optional.of(REPORT_COVERS)
-                .filter(any -> status.state() == TaskState.TASK_STARTING
-                        && STEPS.stream().anyMatch(status.message()::startsWith));
     }
 
     /** Returns the time up to which an instance is known to be prepared. */

@@ -4,6 +4,7 @@ import io.moorage.agent.daemon.volumes.guard.Leases;
 import io.moorage.agent.engine.volumes.LocalCopy;
 import io.moorage.agent.engine.volumes.VolumeReconciler;
 import io.moorage.api.ContainerId;
+import io.moorage.api.TaskPreparation;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
@@ -79,7 +80,7 @@ final class MountAdmission {
                 waiting, binding -> reconciler.current(binding).map(store::data));
         try {
             if (isBeingSeeded(copies) || !tasks.reserve(config)) {
-                control.report(new ContainerEvent.Progress(id, "Waiting while a volume is being copied."));
+                control.report(new ContainerEvent.Progress(id, TaskPreparation.message(List.of("volumes"), "Waiting while a volume is being copied.")));
                 return;
             }
             for (var copy : copies) {

@@ -1,14 +1,13 @@
 package io.moorage.agent.runtime.build;
 
-import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.launch.LaunchStep;
+import io.moorage.agent.runtime.launch.StepContext;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.ImageBuild;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.ContainerListener;
-import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.tenancy.RoleUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,29 +47,33 @@ public final class ImageBuilds {
         this.caches = caches;
     }
 
-    /** Returns a runtime that runs builds. It needs their context in the sandbox. */
-    public Containerizer attach(Containerizer runtime) {
-        return new BuildContainerizer(runtime, this, new BuildResults(host, users));
+    /** Returns the step that runs builds. It needs their context in the sandbox. */
+    public LaunchStep step() {
+        return new BuildStep(this, new BuildResults(host, users));
     }
 
-    /** Returns a runtime in which a build that names no user may get that of its role. It goes outside the fetcher. */
-    public Containerizer assignUsers(Containerizer runtime) {
-        return new ForwardingContainerizer(runtime) {
+    /** Returns the step in which a build that names no user may get that of its role. It precedes the fetcher. */
+    public LaunchStep userStep() {
+        return new LaunchStep.NonBlocking() {
             @Override
-            public void launch(ContainerConfig config) {
-                runtime.launch(
-                        lacksUser(config) && prefersBuildah(config)
-                                ? as(config, host.roleOf(config.containerId()).map(RoleUser::of))
-                                : config);
+            public String name() {
+                return "build-user";
             }
 
             @Override
-            public void recover(List<ContainerConfig> known, ContainerListener listener) {
-                runtime.recover(
-                        known.stream()
-                                .map(config -> lacksUser(config) ? as(config, roleUserOwning(config)) : config)
-                                .toList(),
-                        listener);
+            public boolean appliesTo(ContainerConfig config) {
+                return lacksUser(config);
+            }
+
+            @Override
+            public Change prepare(StepContext context) {
+                return config ->
+                        prefersBuildah(config) ? as(config, host.roleOf(context.id()).map(RoleUser::of)) : config;
+            }
+
+            @Override
+            public ContainerConfig restore(ContainerConfig config) {
+                return as(config, roleUserOwning(config));
             }
         };
     }

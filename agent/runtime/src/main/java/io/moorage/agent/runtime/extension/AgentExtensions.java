@@ -19,8 +19,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -244,27 +246,26 @@ public final class AgentExtensions implements AutoCloseable {
         }
     }
 
-    /** Runs work during which no plugin changes. */
-    void use(Consumer<ActiveExtensions> work) {
-        lock.readLock().lock();
-        try {
-            work.accept(active);
-        } finally {
-            lock.readLock().unlock();
+    /** The extensions, of which none changes until this is closed. */
+    record Hold(ActiveExtensions active, Lock lock) implements AutoCloseable {
+        @Override
+        public void close() {
+            lock.unlock();
         }
     }
 
-    /** Runs the work and returns true if no extension is loaded or being loaded, so that it cannot block. */
-    boolean useIfEmpty(Consumer<ActiveExtensions> work) {
+    Hold hold() {
+        lock.readLock().lock();
+        return new Hold(active, lock.readLock());
+    }
+
+    /** Returns the result of the work if no extension is loaded or being loaded, and otherwise false without running it. */
+    boolean useIfEmpty(BooleanSupplier work) {
         if (!lock.readLock().tryLock()) {
             return false;
         }
         try {
-            boolean empty = active.isEmpty();
-            if (empty) {
-                work.accept(active);
-            }
-            return empty;
+            return active.isEmpty() && work.getAsBoolean();
         } finally {
             lock.readLock().unlock();
         }

@@ -5,6 +5,7 @@ import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.agent.runtime.isolation.ExecWrapper;
+import io.moorage.agent.runtime.launch.StepContext;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusReason;
@@ -33,6 +34,7 @@ final class IsolatedContainer {
     private static final Logger LOG = LoggerFactory.getLogger(IsolatedContainer.class);
     private static final int STATISTICS_MAX = 256;
 
+    private final StepContext context;
     private final ContainerId id;
     private final ResourceInventory inventory;
     private final CheckpointFiles files;
@@ -44,11 +46,16 @@ final class IsolatedContainer {
     private volatile Checkpoint checkpoint = Checkpoint.EMPTY;
     private Optional<Limitation> violation = Optional.empty();
 
-    IsolatedContainer(ContainerConfig config, ResourceInventory inventory, CheckpointFiles files) {
-        this.id = config.containerId();
-        this.config = config;
+    IsolatedContainer(StepContext context, ResourceInventory inventory, CheckpointFiles files) {
+        this.context = context;
+        this.id = context.id();
+        this.config = context.config();
         this.inventory = inventory;
         this.files = files;
+    }
+
+    StepContext context() {
+        return context;
     }
 
     ContainerConfig config() {
@@ -135,7 +142,7 @@ final class IsolatedContainer {
         }
     }
 
-    ContainerEvent started(ActiveExtensions active, ContainerEvent.Started event) {
+    ContainerEvent.Started started(ActiveExtensions active, ContainerEvent.Started event) {
         pid = event.pid();
         if (pid > 0) {
             callWatchers(active, "isolate", isolator -> {

@@ -5,27 +5,25 @@ import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.agent.runtime.health.CommandProbes;
 import io.moorage.agent.runtime.health.ContainerCommands;
+import io.moorage.agent.runtime.health.ProbeResult;
 import io.moorage.agent.runtime.health.SandboxCommands;
+import io.moorage.agent.runtime.launch.LaunchStep;
+import io.moorage.agent.runtime.launch.StepContext;
 import io.moorage.api.ContainerId;
-import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Preparation;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Connects an agent's extensions to its runtimes. Each runtime is created with {@link #prepared} and then passed to
- * {@link #attach}. Plugin code therefore never runs on a thread of a runtime, where it could delay other containers.
+ * Connects an agent's extensions to its runtimes. Each runtime is created with {@link #prepared}, and the pipeline gets
+ * {@link #step}. Plugin code therefore never runs on a thread of a runtime, where it could delay other containers.
  */
 public final class PluginIsolation {
     private final AgentExtensions extensions;
@@ -33,8 +31,6 @@ public final class PluginIsolation {
     private final UnitAssigner assigner;
     private final CheckpointFiles files;
     private final Map<ContainerId, IsolatedContainer> containers = new ConcurrentHashMap<>();
-    private final List<Containerizer> runtimes = new CopyOnWriteArrayList<>();
-    private final AtomicInteger recovering = new AtomicInteger();
     private final CompletableFuture<Boolean> recovered = new CompletableFuture<>();
 
     public PluginIsolation(AgentExtensions extensions, HostUsers users) {
@@ -62,12 +58,8 @@ public final class PluginIsolation {
         };
     }
 
-    /** Returns the runtime with the extensions applied. Attach all runtimes before recovering any. */
-    public Containerizer attach(Containerizer runtime) {
-        recovering.incrementAndGet();
-        var attached = new IsolatingContainerizer(runtime, this, extensions);
-        runtimes.add(attached);
-        return attached;
+    public LaunchStep step() {
+        return new IsolationStep(this, extensions);
     }
 
     /** Returns probes that run inside isolated and revocable containers and those with an image, and on the host for all others. */
@@ -79,18 +71,16 @@ public final class PluginIsolation {
     public CommandProbes probes(CommandProbes onHost) {
         return (config, command, timeout) -> {
             var container = containers.get(config.containerId());
-            boolean plain = container != null
-                    && !container.differsFromHost()
+            if (container == null) {
+                return ProbeResult.noExit("Command cannot be started: the container is not running");
+            }
+            boolean plain = !container.differsFromHost()
                     && !RevocableContainers.includes(config)
                     && !container.variables().anyIn(command.environment());
             if (plain && !config.hasImage() && !users.switchesToRoleUser(config.task())) {
                 return onHost.run(config, command, timeout);
             }
-            var runtime = runtimes.stream()
-                    .filter(one -> one.accepts(config))
-                    .findFirst()
-                    .orElseThrow();
-            var inside = new ContainerCommands(runtime, container == null ? 0 : container.pid());
+            var inside = new ContainerCommands(container.context().pipeline(), container.pid());
 
             // The probes on the host build the same view, so a task that cannot be entered is still checked.
             return plain && !config.hasImage()
@@ -106,13 +96,17 @@ public final class PluginIsolation {
         return usage;
     }
 
-    private Stream<IsolatedContainer> live() {
+    Stream<IsolatedContainer> live() {
         return containers.values().stream().filter(IsolatedContainer::live);
     }
 
-    IsolatedContainer add(ContainerConfig config) {
+    IsolatedContainer add(StepContext context) {
         return containers.computeIfAbsent(
-                config.containerId(), id -> new IsolatedContainer(config, extensions.inventory(), files));
+                context.id(), id -> new IsolatedContainer(context, extensions.inventory(), files));
+    }
+
+    Optional<IsolatedContainer> find(ContainerId id) {
+        return Optional.ofNullable(containers.get(id));
     }
 
     void remove(ContainerId id) {
@@ -124,19 +118,15 @@ public final class PluginIsolation {
         container.prepare(active, assigner, users, imageUser);
     }
 
-    /** Isolators delete the state of unknown containers, so they recover only after the last runtime. */
-    void runtimeRecovered() {
-        if (recovering.decrementAndGet() == 0) {
-            Thread.ofVirtual().name("extension-recovery").start(() -> {
-                try {
-                    extensions.recover(
-                            () -> live().map(IsolatedContainer::config).toList());
-                    files.retain(containers.keySet());
-                } finally {
-                    recovered.complete(true);
-                }
-            });
-        }
+    void recoverIsolators() {
+        Thread.ofVirtual().name("extension-recovery").start(() -> {
+            try {
+                extensions.recover(() -> live().map(IsolatedContainer::config).toList());
+                files.retain(containers.keySet());
+            } finally {
+                recovered.complete(true);
+            }
+        });
     }
 
     CompletableFuture<Boolean> recovered() {

@@ -8,14 +8,12 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.tenancy.Environment;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
@@ -51,11 +49,6 @@ public final class FileUpdates {
         if (engine.isDone() && addresses.services().isPresent()) {
             ready.countDown();
         }
-    }
-
-    /** Returns whether the agent has addresses, or gets them in time. */
-    public boolean awaitReady(Duration timeout) throws InterruptedException {
-        return ready.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Waits until the agent has addresses, and returns the services that a container may see. */

@@ -1,12 +1,12 @@
 package io.moorage.agent.runtime.model;
 
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.launch.LaunchStep;
 import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskModel;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.Containerizer;
 import io.moorage.trust.model.ModelException;
 import io.moorage.trust.model.ModelRepository;
 import io.moorage.trust.model.ModelTransport;
@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -43,7 +42,7 @@ public final class TaskModels {
     private final Sources sources;
     private final Map<ContainerId, ContainerConfig> users = new ConcurrentHashMap<>();
     private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
-    private final AtomicInteger unrecovered = new AtomicInteger();
+    private volatile boolean recovered;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
 
     /**
@@ -74,21 +73,18 @@ public final class TaskModels {
         return cache;
     }
 
-    /** Returns a runtime whose tasks wait for their models. */
-    public Containerizer attach(Containerizer runtime, HostUsers hostUsers) {
-        unrecovered.incrementAndGet();
-        return new ModelContainerizer(runtime, this, new ModelMounts(hostUsers));
+    public LaunchStep step(HostUsers hostUsers) {
+        return new ModelStep(this, new ModelMounts(hostUsers));
     }
 
-    /** Called once by each runtime. */
     void recover(List<ContainerConfig> running) {
         running.forEach(this::retain);
-        unrecovered.decrementAndGet();
+        recovered = true;
     }
 
-    /** Keeps a container's models from eviction until {@link #release}, and returns whether this is the first call. */
-    boolean retain(ContainerConfig container) {
-        return !container.task().models().isEmpty() && users.putIfAbsent(container.containerId(), container) == null;
+    /** Keeps a container's models from eviction until {@link #release}. */
+    void retain(ContainerConfig container) {
+        users.put(container.containerId(), container);
     }
 
     void release(ContainerId id) {
@@ -96,7 +92,7 @@ public final class TaskModels {
     }
 
     private Optional<Set<String>> usedIds() {
-        if (unrecovered.get() > 0 || !roles.isDone()) {
+        if (!recovered || !roles.isDone()) {
             return Optional.empty();
         }
         var ids = new HashSet<>(attempts.keySet());
@@ -124,10 +120,8 @@ public final class TaskModels {
             var credentials = credentials(container, model, status);
             var own = new Attempt(model, new DownloadProgress(), new CompletableFuture<>());
             var running = Objects.requireNonNullElse(attempts.putIfAbsent(id, own), own);
-            status.accept(() -> "%s'%s': %s."
-                    .formatted(
-                            TaskModel.DOWNLOADING,
-                            model.source().label(),
+            status.accept(() -> "Downloading model '%s': %s."
+                    .formatted(model.source().label(),
                             running.progress().describe()));
             if (running.equals(own)) {
                 download(id, own, credentials, sources.transports().apply(container.containerId()));

@@ -1,17 +1,16 @@
 package io.moorage.agent.runtime.names;
 
-import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.forwarder.ForwarderDirectory;
 import io.moorage.agent.runtime.forwarder.ForwarderProcess;
 import io.moorage.agent.runtime.forwarder.ForwardingTable;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Caller;
+import io.moorage.agent.runtime.launch.LaunchStep;
+import io.moorage.agent.runtime.launch.StepContext;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
-import io.moorage.api.containerizer.ContainerListener;
-import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.discovery.ServiceHostName;
@@ -23,7 +22,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -63,13 +61,11 @@ public final class NameService implements TaskNames.Source {
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("service-names").factory(), new ThreadPoolExecutor.DiscardPolicy());
     private final AtomicBoolean updateQueued = new AtomicBoolean();
-    private final Set<ContainerId> recovered = new HashSet<>();
 
     private volatile Consumer<String> warnings = warning -> {};
     private volatile boolean started;
     private Future<?> checks = new CompletableFuture<>();
     private boolean idle;
-    private int recovering;
     private String lastFailure = "";
 
     /** Creates the service of the agent with this data directory. */
@@ -97,10 +93,9 @@ public final class NameService implements TaskNames.Source {
         connections.reportTo(receiver);
     }
 
-    /** Returns the runtime with its containers tracked. Attach all runtimes before recovering any. */
-    public Containerizer attach(Containerizer runtime) {
-        recovering++;
-        return new Tracked(runtime);
+    /** Returns the step that tracks the starts and ends of containers. */
+    public LaunchStep step() {
+        return new Tracking();
     }
 
     @Override
@@ -193,16 +188,6 @@ public final class NameService implements TaskNames.Source {
                 () -> guarded(this::update), 0, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void track(ContainerEvent event) throws IOException {
-        var id = event.containerId();
-        var task = state.task(id);
-        if (event instanceof ContainerEvent.Started running && task.isPresent()) {
-            state.change(id, task.get().role(), known -> known.withPid(running.pid()));
-        } else if (event instanceof ContainerEvent.Exited || event instanceof ContainerEvent.Failed) {
-            state.remove(id);
-        }
-    }
-
     private final class Starting implements TaskNames {
         private final ContainerConfig container;
         private final ContainerId id;
@@ -291,34 +276,45 @@ public final class NameService implements TaskNames.Source {
         }
     }
 
-    private final class Tracked extends ForwardingContainerizer {
-        Tracked(Containerizer runtime) {
-            super(runtime);
+    /** A task gets its names before it starts, so the others need not wake the thread. */
+    private final class Tracking implements LaunchStep.NonBlocking {
+        @Override
+        public String name() {
+            return "names";
         }
 
         @Override
-        public void recover(List<ContainerConfig> known, ContainerListener listener) {
-            known.forEach(container -> recovered.add(container.containerId()));
-            if (--recovering == 0) {
-                var ended = new HashSet<>(state.tasks().keySet());
-                ended.removeAll(recovered);
-                recovered.clear();
-                ended.forEach(id -> post(() -> state.remove(id)));
-                post(NameService.this::begin);
+        public void recover(List<StepContext> known) {
+            var ended = new HashSet<>(state.tasks().keySet());
+            known.forEach(one -> ended.remove(one.id()));
+            ended.forEach(id -> post(() -> state.remove(id)));
+            post(NameService.this::begin);
+        }
+
+        @Override
+        public ContainerEvent.Started started(StepContext context, ContainerEvent.Started event) {
+            if (state.isNamed(context.id())) {
+                post(() -> {
+                    var task = state.task(context.id());
+                    if (task.isPresent()) {
+                        state.change(context.id(), task.get().role(), known -> known.withPid(event.pid()));
+                    }
+                });
             }
-            runtime.recover(known, event -> {
-                // A task gets its names before it starts, so the others need not wake the thread.
-                if (state.isNamed(event.containerId())) {
-                    post(() -> track(event));
-                }
-                listener.on(event);
-            });
+            return event;
+        }
+
+        @Override
+        public ContainerEvent ended(StepContext context, ContainerEvent event) {
+            if (state.isNamed(context.id())) {
+                post(() -> state.remove(context.id()));
+            }
+            return event;
         }
 
         /** The forwarder stays for the tasks that keep running. */
         @Override
         public void close() {
-            runtime.close();
             await(() -> {
                 started = false;
                 checks.cancel(false);

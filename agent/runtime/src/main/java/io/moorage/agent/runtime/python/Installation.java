@@ -49,16 +49,12 @@ final class Installation {
     }
 
     /** Waits until the installation has succeeded. It may still be running after an exception. */
-    void awaitSuccess(Duration timeout) throws IOException, InterruptedException {
+    void awaitSuccess() throws IOException, InterruptedException {
         var disk = Path.of(container.sandbox()).resolveSibling("").toFile();
         var space = new ExtractionLimit(disk::getUsableSpace, container.task().resources());
-        long start = System.nanoTime();
         while (!awaitEnd(POLL)) {
             if (space.exceeded()) {
                 throw failure("the agent's disk is nearly full. Free space there, or remove packages.");
-            }
-            if (System.nanoTime() - start > timeout.toNanos()) {
-                throw failure("it took more than %d s.".formatted(timeout.toSeconds()));
             }
         }
         if (outcome.join() instanceof ContainerEvent.Failed failed) {

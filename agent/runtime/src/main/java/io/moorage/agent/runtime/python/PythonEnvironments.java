@@ -1,14 +1,13 @@
 package io.moorage.agent.runtime.python;
 
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.launch.LaunchStep;
 import io.moorage.api.ContainerId;
 import io.moorage.api.PythonEnvironment;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.tenancy.HostGrants;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,8 +15,6 @@ import java.util.stream.Stream;
 
 /** Connects Python environments to an agent's process runtime and disk account. */
 public final class PythonEnvironments {
-    private static final Duration INSTALL_MAX = Duration.ofHours(1);
-
     private final EnvironmentCache cache;
     private final PythonTools tools;
     private final HostUsers users;
@@ -54,9 +51,8 @@ public final class PythonEnvironments {
         return cache;
     }
 
-    /** Returns a runtime whose tasks wait for their environments. The given one must fetch bundles and provide secrets. */
-    public Containerizer attach(Containerizer processes, Function<ContainerId, Optional<HostGrants>> grants) {
-        return new PythonContainerizer(processes, cache, tools, users, grants, INSTALL_MAX);
+    public LaunchStep step(Function<ContainerId, Optional<HostGrants>> grants) {
+        return new PythonStep(cache, tools, users, grants);
     }
 
     static Path directoryOf(ContainerConfig container) {

@@ -45,8 +45,9 @@ public final class SecretFiles {
         this.prefix = prefix;
     }
 
-    SecretFiles ofRuntime(String name) {
-        return new SecretFiles(prefix + name + "-");
+    /** Returns the files of the containers with or without an image, in any runtime. Running tasks have mounted these names. */
+    SecretFiles ofContainers(boolean withImage) {
+        return new SecretFiles(prefix + (withImage ? "docker-" : "process-"));
     }
 
     /**

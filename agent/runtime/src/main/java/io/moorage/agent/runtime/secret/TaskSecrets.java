@@ -3,13 +3,12 @@ package io.moorage.agent.runtime.secret;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.files.FileRefresher;
 import io.moorage.agent.runtime.files.FileUpdates;
-import io.moorage.agent.runtime.process.ProcessContainerizer;
+import io.moorage.agent.runtime.launch.LaunchStep;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Preparation;
@@ -54,7 +53,7 @@ public final class TaskSecrets {
     public TaskSecrets(Path agentData, HostUsers users, FileUpdates updates) {
         this.updates = updates;
         this.files = new SecretFiles(agentData);
-        this.variables = new SecretVariables(files.ofRuntime(ProcessContainerizer.NAME));
+        this.variables = new SecretVariables(files.ofContainers(false));
         this.users = users;
     }
 
@@ -69,10 +68,8 @@ public final class TaskSecrets {
         return source.resolve(container, references);
     }
 
-    /** Returns a runtime whose containers wait for their secrets and configuration files. */
-    public Containerizer attach(Containerizer runtime) {
-        return new SecretContainerizer(
-                runtime, this::resolve, poller, starting, files.ofRuntime(runtime.name()), users, updates);
+    public LaunchStep step() {
+        return new SecretStep(this::resolve, poller, starting, files, users, updates);
     }
 
     /** Returns an isolator that adds the secret variables to another isolator's preparation. */

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** A runtime whose containers start at once and exit on any signal. */
-final class FakeRuntime implements Containerizer {
+class FakeRuntime implements Containerizer {
     private ContainerListener listener = event -> {};
 
     static ExtendedRuntime in(Path directory) {

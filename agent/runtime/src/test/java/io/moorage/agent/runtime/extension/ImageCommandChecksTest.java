@@ -2,7 +2,6 @@ package io.moorage.agent.runtime.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.health.CommandProbes;
 import io.moorage.agent.runtime.health.ProbeResult;
 import io.moorage.api.CheckStatus;
@@ -46,11 +45,10 @@ class ImageCommandChecksTest {
     }
 
     /** A runtime in whose containers every command exits with one code. */
-    private static final class Exiting extends ForwardingContainerizer {
+    private static final class Exiting extends FakeRuntime {
         private final int code;
 
         Exiting(int code) {
-            super(new FakeRuntime());
             this.code = code;
         }
 

@@ -10,6 +10,7 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.StatusReason;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.isolation.Device;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
@@ -171,7 +172,9 @@ class PluginIsolatorsTest {
         gate.release();
 
         var exited = agent.events.exited(blocked);
-        assertThat(agent.events.of(blocked)).containsExactly(exited);
+        assertThat(agent.events.of(blocked))
+                .filteredOn(event -> !(event instanceof ContainerEvent.Progress))
+                .containsExactly(exited);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.RecordingContainerizer;
 import io.moorage.agent.runtime.fetch.Fetchers;
+import io.moorage.agent.runtime.launch.LaunchPipeline;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
@@ -57,6 +58,7 @@ class TaskModelsTest {
 
     private final byte[] content = new byte[BYTES];
     private final BlockingQueue<Object> outcomes = new LinkedBlockingQueue<>();
+    private final RecordingContainerizer recording = new RecordingContainerizer(order -> this.outcomes.add(order));
     private final List<String> progress = new CopyOnWriteArrayList<>();
     private final List<Duration> pauses = new CopyOnWriteArrayList<>();
     private final AtomicInteger secretRequests = new AtomicInteger();
@@ -106,7 +108,7 @@ class TaskModelsTest {
                 () -> diskBytes.get() - models.cache().usedBytes(),
                 sources);
         models.connect(id -> Optional.of(new Role(id.value().split("-", -1)[0])));
-        runtime = models.attach(new RecordingContainerizer(outcomes::add), HostUsers.agentAlone());
+        runtime = LaunchPipeline.of(recording, models.step(HostUsers.agentAlone()));
         runtime.recover(List.of(running), event -> {
             if (event instanceof ContainerEvent.Progress report) {
                 progress.add(report.message());
@@ -170,7 +172,7 @@ class TaskModelsTest {
                 "half of the file",
                 () -> progress.stream()
                         .anyMatch(message -> message.matches(
-                                "Downloading model 'hf://org/model': 0.3 MiB of 0.6 MiB \\(50 %\\)\\.")));
+                                "Preparing \\(models\\): Downloading model 'hf://org/model': 0.3 MiB of 0.6 MiB \\(50 %\\)\\.")));
     }
 
     private List<String> ranges() {
@@ -389,14 +391,13 @@ class TaskModelsTest {
         runtime.close();
         startAgent(running);
 
-        var rejected = launch(other);
+        launch(other);
         assertThat(failure()).contains("the agent's disk lacks 0.3 MiB");
         assertThat(hub.downloads("org/other", WEIGHTS)).isZero();
         assertThat(models.cache().removeOne(directory)).isFalse();
 
-        runtime.remove(running.containerId());
-        runtime.remove(rejected.containerId());
-        outcomes.clear();
+        recording.exit(running.containerId());
+        assertThat(outcomes.take()).isInstanceOf(ContainerEvent.Exited.class);
         launch(other);
 
         assertThat(mounted().resolve(WEIGHTS)).exists();

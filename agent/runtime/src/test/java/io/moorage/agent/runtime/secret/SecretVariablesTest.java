@@ -6,6 +6,7 @@ import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.files.FileUpdates;
+import io.moorage.agent.runtime.launch.LaunchPipeline;
 import io.moorage.agent.runtime.process.KeeperContainers;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
@@ -57,11 +58,11 @@ class SecretVariablesTest {
     @BeforeEach
     void startAgent() {
         secrets = new TaskSecrets(home, HostUsers.agentAlone(), new FileUpdates(new AddressBook()));
-        runtime = secrets.attach(new ProcessContainerizer(
+        runtime = LaunchPipeline.of(new ProcessContainerizer(
                 ProcessConfig.in(home.resolve("keeper")),
                 List.of(),
                 secrets.addVariables(() -> "plugins"),
-                secrets::variables));
+                secrets::variables), secrets.step());
         events = new Events();
         runtime.recover(List.copyOf(launched), events);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.files.FileUpdates;
+import io.moorage.agent.runtime.launch.LaunchPipeline;
 import io.moorage.api.AgentId;
 import io.moorage.api.ContainerId;
 import io.moorage.api.FrameworkId;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SecretContainerizerTest {
+class SecretStepTest {
     private static final ContainerId ID = new ContainerId("c");
 
     @TempDir
@@ -44,7 +45,7 @@ class SecretContainerizerTest {
     void launchWithoutAddresses() throws InterruptedException {
         var updates = new FileUpdates(book);
         updates.connect(id -> Optional.of(new Role("shop")), (id, paths) -> true);
-        runtime = new TaskSecrets(home, HostUsers.agentAlone(), updates).attach(new FakeRuntime());
+        runtime = LaunchPipeline.of(new FakeRuntime(), new TaskSecrets(home, HostUsers.agentAlone(), updates).step());
         runtime.recover(List.of(), events::add);
         var file = FileTemplate.file("{{range /db}}{{.host}}{{end}}", Optional.empty());
         var task = TaskInfo.builder(new TaskId("t"), new AgentId("a"))
@@ -55,7 +56,7 @@ class SecretContainerizerTest {
 
         assertThat(events.poll(1, TimeUnit.MINUTES))
                 .isEqualTo(
-                        new ContainerEvent.Progress(ID, "Waiting for the master to send the addresses of services."));
+                        new ContainerEvent.Progress(ID, "Preparing (secrets): Waiting for the master to send the addresses of services."));
     }
 
     @AfterEach

@@ -1,8 +1,7 @@
-package io.moorage.agent.runtime;
+package io.moorage.agent.runtime.launch;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.Containerizer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -12,30 +11,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A runtime that gives the members of a gang the name of the agent's network interface, which no scheduler knows. Without it,
+ * The step that gives the members of a gang the name of the agent's network interface, which no scheduler knows. Without it,
  * PyTorch's Gloo backend listens on the address of the host's name, which is a loopback address on Debian and Ubuntu.
  */
-public final class GangContainerizer extends ForwardingContainerizer {
-    private static final Logger LOG = LoggerFactory.getLogger(GangContainerizer.class);
+public final class GangStep implements LaunchStep.NonBlocking {
+    private static final Logger LOG = LoggerFactory.getLogger(GangStep.class);
     private static final String INTERFACE = "GLOO_SOCKET_IFNAME";
 
     private final String ip;
 
     /** Takes the address under which other hosts reach the agent. */
-    public GangContainerizer(Containerizer runtime, String ip) {
-        super(runtime);
+    public GangStep(String ip) {
         this.ip = ip;
     }
 
     @Override
-    public void launch(ContainerConfig config) {
-        var environment = new TreeMap<>(config.environment());
-        if (environment.containsKey("GANG_PEERS") && isOnHostNetwork(config)) {
+    public String name() {
+        return "gang";
+    }
+
+    @Override
+    public boolean appliesTo(ContainerConfig config) {
+        return config.environment().containsKey("GANG_PEERS") && isOnHostNetwork(config);
+    }
+
+    @Override
+    public Change prepare(StepContext context) {
+        return config -> {
+            var environment = new TreeMap<>(config.environment());
             interfaceName().ifPresent(name -> environment.putIfAbsent(INTERFACE, name));
-            runtime.launch(config.withEnvironment(environment));
-        } else {
-            runtime.launch(config);
-        }
+            return config.withEnvironment(environment);
+        };
     }
 
     private static boolean isOnHostNetwork(ContainerConfig config) {

@@ -1,7 +1,8 @@
-package io.moorage.agent.runtime;
+package io.moorage.agent.runtime.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.agent.runtime.RecordingContainerizer;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
@@ -20,15 +21,14 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class CappedContainerizerTest {
+class CpuCapStepTest {
     private static final TaskInfo TASK = TaskInfo.process(
             new TaskId("t"), "t", new AgentId("a"), Resources.of(0.5, 32, 0), CommandInfo.shell("true", Map.of()));
 
     private final List<Object> orders = new ArrayList<>();
-    private final CappedContainerizer containerizer = new CappedContainerizer(new RecordingContainerizer(orders::add));
 
     private OptionalLong cap(TaskInfo task) {
-        containerizer.launch(new ContainerConfig(
+        LaunchPipeline.of(new RecordingContainerizer(orders::add), new CpuCapStep()).launch(new ContainerConfig(
                 new ContainerId("c"), new FrameworkId("f"), task, "/sandbox", new TreeMap<>(), "token"));
         return Limits.of(((ContainerConfig) orders.getLast()).task()).cpuThousandths();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.RecordingContainerizer;
+import io.moorage.agent.runtime.launch.LaunchPipeline;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
@@ -31,14 +32,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FetchingContainerizerTest {
+class FetchStepTest {
     private static final ContainerId ID = new ContainerId("c");
 
     private final BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
-    private final FetchingContainerizer containerizer = new FetchingContainerizer(
+    private final LaunchPipeline containerizer = LaunchPipeline.of(
             new RecordingContainerizer(heard::add),
-            Fetchers.withoutCache(Duration.ofSeconds(30), Map.of()),
-            HostUsers.agentAlone());
+            new FetchStep(Fetchers.withoutCache(Duration.ofSeconds(30), Map.of()), HostUsers.agentAlone()));
 
     @TempDir
     private Path directory;
@@ -62,7 +62,8 @@ class FetchingContainerizerTest {
     }
 
     private Object next() throws InterruptedException {
-        return heard.poll(30, TimeUnit.SECONDS);
+        var next = heard.poll(30, TimeUnit.SECONDS);
+        return next instanceof ContainerEvent.Progress ? next() : next;
     }
 
     @Test
@@ -116,27 +117,17 @@ class FetchingContainerizerTest {
             containerizer.launch(fast);
 
             // then
-            var first = next();
-            while (first instanceof ContainerEvent.Progress) {
-                first = next();
-            }
-            assertThat(first).isEqualTo(fast);
+            assertThat(next()).isEqualTo(fast);
         }
     }
 
     @Test
     void shouldReportProgressDuringALongFetch() throws Exception {
-        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var eager = new FetchingContainerizer(
-                        new RecordingContainerizer(heard::add),
-                        Fetchers.withoutCache(Duration.ofSeconds(30), Map.of()),
-                        HostUsers.agentAlone(),
-                        Duration.ofMillis(5))) {
-            eager.recover(List.of(), heard::add);
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            containerizer.launch(config("http://127.0.0.1:%d/x".formatted(silent.getLocalPort())));
 
-            eager.launch(config("http://127.0.0.1:%d/x".formatted(silent.getLocalPort())));
-
-            assertThat(List.of(next(), next())).hasOnlyElementsOfType(ContainerEvent.Progress.class);
+            assertThat(heard.poll(30, TimeUnit.SECONDS))
+                    .isEqualTo(new ContainerEvent.Progress(ID, "Preparing (fetch): Fetching the task's files."));
         }
     }
 
