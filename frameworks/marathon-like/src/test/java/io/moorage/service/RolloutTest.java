@@ -167,7 +167,7 @@ class RolloutTest extends DeploymentScenario {
                     Optional.empty())));
             host.settle(4);
         }
-        host.settle(15);
+        host.settle(80); // The last report covers 75 s.
         assertThat(progress().get("state").asText()).isEqualTo("running");
         assertThat(tasks("v2")).isEqualTo(downloading);
 

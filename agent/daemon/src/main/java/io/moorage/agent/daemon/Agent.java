@@ -100,7 +100,8 @@ public final class Agent implements AutoCloseable {
     private final WitnessSocket peers;
     private final VolumeFolders volumes;
     private final HostedVolumes namedVolumes;
-    private final Containerizers containerizers;
+    private final Containerizer runtimes;
+    private final MainSignals mainSignals;
     private final OldSandboxes old;
     private final DiskWatch disk;
     private final DiskAccounting accounting;
@@ -132,22 +133,22 @@ public final class Agent implements AutoCloseable {
     /**
      * Starts an agent; returns when it listens and its journal is replayed, not when a master has registered it.
      *
-     * @param runtimes in the order in which they are asked whether they take a task
+     * @param runtimes takes every task; it must be thread-safe, and report failures as events
      * @throws IOException with a sentence for the operator
      */
-    public static Agent start(AgentSettings settings, List<Containerizer> runtimes, HealthWatch health)
+    public static Agent start(AgentSettings settings, Containerizer runtimes, HealthWatch health)
             throws IOException, InterruptedException {
         return start(settings, runtimes, health, HostView.blind());
     }
 
     /** The same, with endpoints that tell what containers use and what was logged. */
-    public static Agent start(AgentSettings settings, List<Containerizer> runtimes, HealthWatch health, HostView host)
+    public static Agent start(AgentSettings settings, Containerizer runtimes, HealthWatch health, HostView host)
             throws IOException, InterruptedException {
         return start(settings, runtimes, health, host, Host.bootId());
     }
 
     static Agent start(
-            AgentSettings settings, List<Containerizer> runtimes, HealthWatch health, HostView host, String bootId)
+            AgentSettings settings, Containerizer runtimes, HealthWatch health, HostView host, String bootId)
             throws IOException, InterruptedException {
         var closers = new ArrayDeque<AutoCloseable>();
         try {
@@ -162,7 +163,7 @@ public final class Agent implements AutoCloseable {
 
     private Agent(
             AgentSettings settings,
-            List<Containerizer> runtimes,
+            Containerizer runtimes,
             HealthWatch health,
             HostView host,
             Deque<AutoCloseable> closers)
@@ -206,13 +207,15 @@ public final class Agent implements AutoCloseable {
         var info = info(settings, http.port(), host.runtimes());
         peers = new WitnessSocket(vertx, masters, info.ip(), info.port(), host.meshed());
         var engine = new AgentEngine(config(settings, info), journal.recovery().image(), RecordCodec::cborSize);
-        containerizers = new Containerizers(runtimes, this::heard);
-        closers.push(containerizers);
+        this.runtimes = runtimes;
+        mainSignals = new MainSignals(runtimes);
+        closers.push(runtimes);
+        closers.push(mainSignals);
         closers.push(health);
         var repository = new SnapshotRepository(new RepositoryRequests(requests, transfers));
         namedVolumes = new HostedVolumes(
                 settings.workDirectory(),
-                new VolumeTaskControl(this::image, this::offer, this::heard, containerizers, health),
+                new VolumeTaskControl(this::image, this::offer, this::heard, runtimes, health),
                 new HostedVolumes.Remote(
                         repository::backup,
                         repository::restore,
@@ -247,7 +250,7 @@ public final class Agent implements AutoCloseable {
                 new ExecutorApi.Config(info, settings.dataDirectory().resolve("executor.key"), settings.authenticate()),
                 loop::image,
                 loop::offer);
-        sessions = new Sessions(containerizers::exec, id -> loop.image().runs(id));
+        sessions = new Sessions(runtimes::exec, id -> loop.image().runs(id));
         closers.push(sessions);
         var askedMasters = new AskedMasters(vertx, masters, identity);
         var containerCalls = new ContainerCalls(loop::image, sessions, askedMasters::authorize);
@@ -504,23 +507,23 @@ public final class Agent implements AutoCloseable {
             }
             case AgentOutput.Signal signal -> {
                 namedVolumes.signalled(signal.containerId(), signal.signal());
-                containerizers.signal(signal.containerId(), signal.signal());
+                runtimes.signal(signal.containerId(), signal.signal());
             }
-            case AgentOutput.SignalMain signal -> containerizers.signalMain(signal);
+            case AgentOutput.SignalMain signal -> mainSignals.send(signal);
             case AgentOutput.Remove remove -> {
                 executors.remove(remove.containerId());
                 sessions.containerExited(remove.containerId(), new ExitStatus.Unknown());
-                containerizers.remove(remove.containerId());
+                runtimes.remove(remove.containerId());
             }
             case AgentOutput.ToExecutor to -> executors.send(to.containerId(), to.event());
 
             case AgentOutput.ServeMailbox order -> mailboxes.serve(order);
             case AgentOutput.Resize resize ->
-                containerizers.grow(
+                runtimes.grow(
                         resize.config(), executors.pause(resize.config().containerId()));
             case AgentOutput.Recover recover ->
-                containerizers.recover(new AgentOutput.Recover(namedVolumes.recover(
-                        recover.known(), loop.image().bootId().orElseThrow())));
+                runtimes.recover(namedVolumes.recover(
+                        recover.known(), loop.image().bootId().orElseThrow()), this::heard);
             case AgentOutput.WatchHealth watch -> watch(watch);
             case AgentOutput.UnwatchHealth unwatch -> health.unwatch(unwatch.containerId());
             case AgentOutput.Stop stop -> LOG.error("{}", stop.sentence());

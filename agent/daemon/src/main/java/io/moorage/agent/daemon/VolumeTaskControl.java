@@ -7,6 +7,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
+import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.api.containerizer.ExecRequest;
 import java.io.IOException;
@@ -18,7 +19,7 @@ record VolumeTaskControl(
         Supplier<AgentImage> images,
         Consumer<AgentInput> engine,
         ContainerListener events,
-        Containerizers runtimes,
+        Containerizer runtimes,
         HealthWatch health)
         implements TaskControl {
     @Override

@@ -348,7 +348,7 @@ class AgentTest {
 
             // then
             assertThat(failed.reason()).contains(StatusReason.CONTAINER_LAUNCH_FAILED);
-            assertThat(failed.message()).contains("No runtime on this agent (fake) can run task 't'");
+            assertThat(failed.message()).contains("The fake has no images.");
             assertThat(get(agent, "/metrics/snapshot").body()).contains("\"slave/container_launch_errors\":1.0");
             assertThat(agent.ended()).isNotDone();
         }
@@ -360,7 +360,7 @@ class AgentTest {
         var checks = new FakeHealthWatch();
         try (var agent = Agent.start(
                 settings(new AgentSettings.Address("127.0.0.1", 0), master.address()),
-                List.of(containers),
+                containers,
                 checks,
                 HostView.blind(),
                 "boot-1")) {
@@ -467,7 +467,7 @@ class AgentTest {
     void shouldNotListenBeyondLoopbackUnlessTold() {
         assertThatThrownBy(() -> Agent.start(
                         settings(new AgentSettings.Address("0.0.0.0", 0), master.address()),
-                        List.of(containers),
+                        containers,
                         HealthWatch.none()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("--insecure-listen");
@@ -480,7 +480,7 @@ class AgentTest {
     private Agent start(String bootId, AgentSettings.Address... masters) throws Exception {
         return Agent.start(
                 settings(new AgentSettings.Address("127.0.0.1", 0), masters),
-                List.of(containers),
+                containers,
                 HealthWatch.none(),
                 HostView.blind(),
                 bootId);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Containers that are a line in a map. It outlives agents, as containers do. */
-final class FakeContainerizer implements Containerizer {
+class FakeContainerizer implements Containerizer {
     final Map<ContainerId, ContainerConfig> running = new ConcurrentHashMap<>();
     volatile Runnable beforeLaunch = () -> {};
     private volatile ContainerListener listener = event -> {};
@@ -42,7 +42,9 @@ final class FakeContainerizer implements Containerizer {
     @Override
     public void launch(ContainerConfig config) {
         beforeLaunch.run();
-        if (running.putIfAbsent(config.containerId(), config) == null) {
+        if (!accepts(config)) {
+            listener.on(new ContainerEvent.Failed(config.containerId(), "The fake has no images."));
+        } else if (running.putIfAbsent(config.containerId(), config) == null) {
             listener.on(new ContainerEvent.Started(config.containerId(), 1, ""));
         }
     }

@@ -78,7 +78,7 @@ final class RunningAgent implements AutoCloseable {
                 ExecutorTimeouts.DEFAULT);
         agent = Agent.start(
                 settings,
-                List.of(containers),
+                containers,
                 HealthWatch.none(),
                 new HostView(() -> pid -> USED, TreeMap::new, log),
                 "boot-1");

@@ -220,7 +220,7 @@ public final class AgentPart {
         try {
             var agent = Agent.start(
                     settings,
-                    List.of(pipeline),
+                    pipeline,
                     new ProbedHealth(settings, plugins.probes(new SandboxCommands(users, names::hostsFile, views))),
                     new HostView(
                             host::usage,

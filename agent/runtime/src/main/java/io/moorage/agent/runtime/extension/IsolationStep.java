@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The step that calls the isolators and resource types of plugins. Without any, it does not block.
@@ -21,6 +24,8 @@ import java.util.function.BooleanSupplier;
  * {@code recover} must clean up.
  */
 final class IsolationStep implements LaunchStep {
+    private static final Logger LOG = LoggerFactory.getLogger(IsolationStep.class);
+
     private final PluginIsolation plugins;
     private final AgentExtensions extensions;
     private final Turns poller = new Turns("isolator-polls");
@@ -63,6 +68,9 @@ final class IsolationStep implements LaunchStep {
             boolean installedJustNow = !asked && context.config().hasImage() && !held.active().isEmpty();
             plugins.prepare(container, held.active(), installedJustNow ? imageUser(context) : user);
         } catch (ExtensionException e) {
+            if (e.getCause() instanceof ExecutionException thrown) {
+                LOG.warn("An extension threw for container '{}'.", context.id().value(), thrown.getCause());
+            }
             throw new IOException(e.getMessage(), e);
         }
         return config -> container.enforcedConfig();

@@ -17,7 +17,7 @@ public record ProbeResult(CheckStatus found, Optional<String> problem) {
     }
 
     /** The command did not end by itself, or never began. */
-    static ProbeResult noExit(String problem) {
+    public static ProbeResult noExit(String problem) {
         return new ProbeResult(new CheckStatus.Command(Optional.empty()), Optional.of(problem));
     }
 

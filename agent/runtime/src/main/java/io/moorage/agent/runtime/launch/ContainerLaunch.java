@@ -114,7 +114,7 @@ final class ContainerLaunch {
                 ? cause
                 : "Cannot start container '%s': %s%s"
                         .formatted(config.containerId().value(), cause, cause.endsWith(".") ? "" : ".");
-        LOG.warn("{}", message, e instanceof IOException ? null : e);
+        LOG.warn("{}", message);
         return new ContainerEvent.Failed(config.containerId(), message);
     }
 

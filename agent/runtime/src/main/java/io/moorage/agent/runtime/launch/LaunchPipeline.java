@@ -82,7 +82,8 @@ public final class LaunchPipeline implements Containerizer, ImageUsers {
     @Override
     public synchronized void recover(List<ContainerConfig> known, ContainerListener events) {
         listener = events;
-        var restored = known.stream().map(this::restore).toList();
+        known.stream().filter(config -> !accepts(config)).forEach(config -> events.on(noRuntime(config)));
+        var restored = known.stream().filter(this::accepts).map(this::restore).toList();
         var adopted = new ArrayList<StepContext>();
         for (var config : restored) {
             var launch = create(config, events);
@@ -90,7 +91,7 @@ public final class LaunchPipeline implements Containerizer, ImageUsers {
             adopted.addAll(launch.adopt());
         }
         steps().forEach(step -> step.recover(
-                adopted.stream().filter(one -> one.step.equals(step)).toList()));
+                adopted.stream().filter(one -> step.select(one.config()).contains(one.step)).toList()));
         for (var runtime : runtimes) {
             var own = restored.stream().filter(config -> runtimeOf(config).equals(runtime)).toList();
             try {
@@ -141,10 +142,21 @@ public final class LaunchPipeline implements Containerizer, ImageUsers {
 
     /** Launches a container that a step needs, with its own listener. The step must remove it, and {@link #close} kills it. */
     public void launch(ContainerConfig config, ContainerListener events) {
+        if (!accepts(config)) {
+            events.on(noRuntime(config));
+            return;
+        }
         var launch = create(config, events);
         if (launches.putIfAbsent(config.containerId(), launch) == null && !closed) {
             launch.start();
         }
+    }
+
+    private ContainerEvent noRuntime(ContainerConfig config) {
+        return new ContainerEvent.Failed(
+                config.containerId(),
+                "No runtime on this agent (%s) can run task '%s'. Enable a suitable runtime with --runtime."
+                        .formatted(name(), config.task().taskId().value()));
     }
 
     @Override

@@ -9,9 +9,13 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The steps of one stage, which prepare a container together. */
 final class StageRun {
+    private static final Logger LOG = LoggerFactory.getLogger(StageRun.class);
+
     private final List<StepContext> steps;
     private final LaunchPipeline.Timing timing;
     private final List<Thread> threads = new ArrayList<>();
@@ -97,7 +101,10 @@ final class StageRun {
                 throw switch (cause) {
                     case IOException known -> known;
                     case IllegalArgumentException invalid -> new IOException(invalid.getMessage(), invalid);
-                    default -> new IOException("step '%s' failed: %s".formatted(one.step.name(), cause), cause);
+                    default -> {
+                        LOG.warn("Step '{}' threw for container '{}'.", one.step.name(), one.id().value(), cause);
+                        yield new IOException("step '%s' failed: %s".formatted(one.step.name(), cause), cause);
+                    }
                 };
             }
         }

@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.model;
 
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.launch.LaunchStep;
+import io.moorage.agent.runtime.launch.SharedWork;
 import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
@@ -17,15 +18,14 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +41,7 @@ public final class TaskModels {
     private final ModelCache cache;
     private final Sources sources;
     private final Map<ContainerId, ContainerConfig> users = new ConcurrentHashMap<>();
-    private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
+    private final SharedWork<Attempt> attempts = new SharedWork<>();
     private volatile boolean recovered;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
 
@@ -56,8 +56,7 @@ public final class TaskModels {
             TaskSecrets.Source secrets,
             Retries.Pause pause) {}
 
-    /** A running download. Its result is the cause of a failure, and is empty after a success or a kill. */
-    private record Attempt(TaskModel model, DownloadProgress progress, CompletableFuture<Optional<String>> result) {}
+    private record Attempt(TaskModel model, DownloadProgress progress) {}
 
     /** @param spareBytes the free space of the directory's disk, beyond the agent's reserve */
     public TaskModels(Path directory, LongSupplier spareBytes, Sources sources) {
@@ -95,7 +94,7 @@ public final class TaskModels {
         if (!recovered || !roles.isDone()) {
             return Optional.empty();
         }
-        var ids = new HashSet<>(attempts.keySet());
+        var ids = new HashSet<>(attempts.running());
         users.forEach((id, container) -> roles.join()
                 .apply(id)
                 .ifPresent(role -> container
@@ -118,21 +117,15 @@ public final class TaskModels {
         var id = model.source().cacheId(role);
         while (!cache.use(id)) {
             var credentials = credentials(container, model, status);
-            var own = new Attempt(model, new DownloadProgress(), new CompletableFuture<>());
-            var running = Objects.requireNonNullElse(attempts.putIfAbsent(id, own), own);
-            status.accept(() -> "Downloading model '%s': %s."
-                    .formatted(model.source().label(),
-                            running.progress().describe()));
-            if (running.equals(own)) {
-                download(id, own, credentials, sources.transports().apply(container.containerId()));
-            }
-            var failure = await(running);
-            // Another secret or signed URL may succeed.
-            if (failure.isPresent()
-                    && running.model().secret().equals(model.secret())
-                    && running.model().source().equals(model.source())) {
-                throw new IOException(failure.get());
-            }
+            var own = new Attempt(model, new DownloadProgress());
+            Predicate<Attempt> joins = running -> {
+                status.accept(() -> "Downloading model '%s': %s."
+                        .formatted(model.source().label(), running.progress().describe()));
+                // Another secret or signed URL may succeed.
+                return running.model().secret().equals(model.secret())
+                        && running.model().source().equals(model.source());
+            };
+            attempts.run(id, own, joins, () -> download(id, own, credentials, container.containerId()));
         }
         return cache.of(id).files();
     }
@@ -152,34 +145,18 @@ public final class TaskModels {
         return Optional.empty();
     }
 
-    private void download(String id, Attempt attempt, Optional<String> credentials, ModelTransport transport)
-            throws InterruptedException {
+    private void download(String id, Attempt attempt, Optional<String> credentials, ContainerId container)
+            throws IOException, InterruptedException {
         var source = attempt.model().source();
-        var failure = Optional.<String>empty();
         try {
             if (!cache.use(id)) {
                 LOG.info("Downloading the model '{}' at '{}' into '{}'.", source.label(), source.pin(), id);
+                var transport = sources.transports().apply(container);
                 var repository = ModelRepository.of(source, credentials, sources.defaultHub(), transport);
                 new ModelDownload(cache, id, repository, attempt.progress(), sources.pause()).run();
             }
         } catch (IOException | RuntimeException e) {
-            // A kill also interrupts I/O, which is no failure of the download.
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            failure = Optional.of(
-                    e instanceof ModelException ? String.valueOf(e.getMessage()) : e + ". Check the agent's disk");
-        } finally {
-            attempts.remove(id);
-            attempt.result().complete(failure);
-        }
-    }
-
-    private static Optional<String> await(Attempt attempt) throws InterruptedException {
-        try {
-            return attempt.result().get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
+            throw new IOException(e instanceof ModelException ? e.getMessage() : e + ". Check the agent's disk", e);
         }
     }
 }

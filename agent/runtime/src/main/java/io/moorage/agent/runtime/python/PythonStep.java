@@ -4,6 +4,7 @@ import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.fetch.LocalAddresses;
 import io.moorage.agent.runtime.launch.LaunchPipeline;
 import io.moorage.agent.runtime.launch.LaunchStep;
+import io.moorage.agent.runtime.launch.SharedWork;
 import io.moorage.agent.runtime.launch.StepContext;
 import io.moorage.agent.runtime.launch.StepFailedException;
 import io.moorage.api.ContainerId;
@@ -18,12 +19,9 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -43,9 +41,7 @@ final class PythonStep implements LaunchStep {
     private final PythonTools tools;
     private final HostUsers users;
     private final Function<ContainerId, Optional<HostGrants>> grants;
-
-    /** The running installations by environment. Each completes with the cause of its failure, if it failed. */
-    private final Map<Path, CompletableFuture<Optional<String>>> attempts = new ConcurrentHashMap<>();
+    private final SharedWork<Boolean> installations = new SharedWork<>();
 
     PythonStep(
             EnvironmentCache cache, PythonTools tools, HostUsers users, Function<ContainerId, Optional<HostGrants>> grants) {
@@ -121,46 +117,15 @@ final class PythonStep implements LaunchStep {
 
     private void provide(StepContext context) throws IOException, InterruptedException {
         var environment = PythonEnvironments.directoryOf(context.config());
-        while (!cache.use(environment)) {
-            var own = new CompletableFuture<Optional<String>>();
-            var other = attempts.putIfAbsent(environment, own);
-            var failure = other == null ? attempt(context, own) : await(other);
-            if (failure.isPresent()) {
-                throw new IOException(failure.get());
-            }
-            if (other == null) {
-                return;
-            }
+        var installed = new AtomicBoolean();
+        while (!installed.get() && !cache.use(environment)) {
+            installations.run(environment.toString(), true, any -> true, () -> {
+                if (!cache.use(environment)) {
+                    install(context, environment);
+                    installed.set(true);
+                }
+            });
         }
-    }
-
-    private static Optional<String> await(CompletableFuture<Optional<String>> attempt) throws InterruptedException {
-        try {
-            return attempt.get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private Optional<String> attempt(StepContext context, CompletableFuture<Optional<String>> result)
-            throws InterruptedException {
-        var environment = PythonEnvironments.directoryOf(context.config());
-        var failure = Optional.<String>empty();
-        try {
-            if (!cache.use(environment)) {
-                install(context, environment);
-            }
-        } catch (IOException e) {
-            // A kill also interrupts I/O, which is no failure of the installation.
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            failure = Optional.of(String.valueOf(e.getMessage()));
-        } finally {
-            attempts.remove(environment);
-            result.complete(failure);
-        }
-        return failure;
     }
 
     private void install(StepContext context, Path environment) throws IOException, InterruptedException {

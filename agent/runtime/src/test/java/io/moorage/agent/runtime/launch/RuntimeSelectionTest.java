@@ -1,8 +1,7 @@
-package io.moorage.agent.daemon;
+package io.moorage.agent.runtime.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.agent.engine.AgentOutput;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
@@ -14,27 +13,29 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-class ContainerizersTest {
+class RuntimeSelectionTest {
     private final List<ContainerEvent> events = new ArrayList<>();
     private final RecordingRuntime odd = new RecordingRuntime("odd", id -> id.endsWith("1"));
     private final RecordingRuntime any = new RecordingRuntime("any", id -> !id.startsWith("nobody"));
-    private final Containerizers runtimes = new Containerizers(List.of(odd, any), events::add);
+    private final LaunchPipeline runtimes =
+            new LaunchPipeline(List.of(odd, any), List.of(), LaunchPipeline.Timing.DEFAULT);
+
+    @TempDir
+    private Path sandbox;
 
     @Test
     void shouldSendEveryOrderToFirstThatAccepts() {
         // given
-        runtimes.recover(new AgentOutput.Recover(List.of()));
+        runtimes.recover(List.of(), events::add);
 
         // when
         runtimes.launch(config("c-1"));
@@ -51,7 +52,7 @@ class ContainerizersTest {
     @Test
     void shouldGiveEachRuntimeItsOwnToRecover() {
         // when
-        runtimes.recover(new AgentOutput.Recover(List.of(config("c-1"), config("c-2"), config("c-11"))));
+        runtimes.recover(List.of(config("c-1"), config("c-2"), config("c-11")), events::add);
         runtimes.signal(new ContainerId("c-2"), 9);
 
         // then
@@ -62,7 +63,7 @@ class ContainerizersTest {
     @Test
     void shouldFailTaskThatNoneAccepts() {
         // given
-        runtimes.recover(new AgentOutput.Recover(List.of()));
+        runtimes.recover(List.of(), events::add);
 
         // when
         runtimes.launch(config("nobody-2"));
@@ -78,7 +79,7 @@ class ContainerizersTest {
     @Test
     void shouldTurnWhatRuntimeThrowsIntoFailure() {
         // given
-        runtimes.recover(new AgentOutput.Recover(List.of()));
+        runtimes.recover(List.of(), events::add);
         any.broken = true;
 
         // when
@@ -92,41 +93,15 @@ class ContainerizersTest {
                 .contains("broken");
     }
 
-    @Test
-    void shouldLimitWaitingSignalsAndNotFailAContainerForThem() throws InterruptedException {
-        // given
-        int max = Containerizers.SIGNALS_WAITING_MAX;
-        var config = config("c-1");
-        runtimes.signalMain(new AgentOutput.SignalMain(config, 42, 0));
-        assertThat(odd.signals.poll(1, TimeUnit.MINUTES)).isZero();
-
-        // when
-        for (int signal = 1; signal <= max + 1; signal++) {
-            runtimes.signalMain(new AgentOutput.SignalMain(config, 42, signal));
-        }
-        odd.released.complete(true);
-
-        // then
-        for (int signal = 1; signal <= max; signal++) {
-            assertThat(odd.signals.poll(1, TimeUnit.MINUTES)).isEqualTo(signal);
-        }
-        runtimes.signalMain(new AgentOutput.SignalMain(config, 42, 0));
-        assertThat(odd.signals.poll(1, TimeUnit.MINUTES)).isZero();
-        assertThat(events).isEmpty();
-        runtimes.close();
-    }
-
-    private static ContainerConfig config(String id) {
+    private ContainerConfig config(String id) {
         var task = TaskInfo.process(
                 new TaskId("task"), "task", new AgentId("agent"), Resources.NONE, CommandInfo.shell("true", Map.of()));
         return new ContainerConfig(
-                new ContainerId(id), new FrameworkId("framework"), task, "/sandbox", new TreeMap<>(), "00".repeat(16));
+                new ContainerId(id), new FrameworkId("framework"), task, sandbox.toString(), new TreeMap<>(), "00".repeat(16));
     }
 
     private static final class RecordingRuntime implements Containerizer {
         private final List<String> orders = new ArrayList<>();
-        private final BlockingQueue<Integer> signals = new LinkedBlockingQueue<>();
-        private final CompletableFuture<Boolean> released = new CompletableFuture<>();
         private final String name;
         private final Predicate<String> accepted;
         private boolean broken;
@@ -163,15 +138,6 @@ class ContainerizersTest {
         @Override
         public void signal(ContainerId containerId, int signal) {
             orders.add("signal " + containerId.value() + " " + signal);
-        }
-
-        @Override
-        public void signalMain(ContainerConfig container, long pid, int signal) {
-            signals.add(signal);
-            released.join();
-            if (signal == 0) {
-                throw new IllegalStateException("broken");
-            }
         }
 
         @Override
