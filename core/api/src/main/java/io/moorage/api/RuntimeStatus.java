@@ -12,6 +12,7 @@ import java.util.Set;
  * @param available whether the runtime can start tasks
  * @param warning why it is unavailable, or else which limits it does not enforce; empty if it works fully
  * @param features what a plugin's runtime supports, in the names of {@code RuntimeFeatures}; empty for the built-in ones
+ * @param fields those of a plugin's step, which is advertised under the name {@link TaskStep#advertised}
  */
 @Experimental
 public record RuntimeStatus(
@@ -20,7 +21,9 @@ public record RuntimeStatus(
         String warning,
 
         @Compatible("A master of 0.5 selects no runtime of a plugin.")
-        List<String> features) {
+        List<String> features,
+
+        @Compatible("A master of 0.5 knows no steps.") List<StepField> fields) {
     public static final String PROCESS = "process";
     public static final String DOCKER = "docker";
 
@@ -55,6 +58,11 @@ public record RuntimeStatus(
         Objects.requireNonNull(name);
         warning = warning.substring(0, Math.min(warning.length(), WARNING_LENGTH_MAX));
         features = features == null ? List.of() : List.copyOf(features);
+        fields = fields == null ? List.of() : List.copyOf(fields);
+    }
+
+    public RuntimeStatus(String name, boolean available, String warning, List<String> features) {
+        this(name, available, warning, features, List.of());
     }
 
     public RuntimeStatus(String name, boolean available, String warning) {
@@ -73,6 +81,6 @@ public record RuntimeStatus(
 
     /** Returns a copy in another state. */
     public RuntimeStatus with(boolean isAvailable, String otherWarning) {
-        return new RuntimeStatus(name, isAvailable, otherWarning, features);
+        return new RuntimeStatus(name, isAvailable, otherWarning, features, fields);
     }
 }

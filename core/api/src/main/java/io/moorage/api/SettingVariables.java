@@ -51,7 +51,7 @@ public final class SettingVariables {
                         false,
                         Optional.empty(),
                         List.of(),
-                        Optional.empty()));
+                        Optional.empty(), List.of()));
     }
 
     public static ImageSettings readImage(UnaryOperator<String> variables) {

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param routedPort the host port to which routes lead, which ingresses may reach although the task is protected
  * @param generatedSecrets the names of the task's secrets that the master creates with a random value if they do not exist
  * @param runtime the runtime of a plugin; empty for Docker or a process, depending on the image
+ * @param steps the steps of plugins that prepare the task
  * @since 0.6
  */
 @Experimental(since = "0.6")
@@ -29,11 +30,13 @@ public record TaskSettings(
         boolean confined,
         Optional<Integer> routedPort,
         List<String> generatedSecrets,
-        Optional<String> runtime) {
+        Optional<String> runtime,
+        List<TaskStep> steps) {
     public static final TaskSettings NONE = of(ImageSettings.NONE, false);
 
     public TaskSettings {
         generatedSecrets = generatedSecrets == null ? List.of() : List.copyOf(generatedSecrets);
+        steps = steps == null ? List.of() : List.copyOf(steps);
         runtime = runtime == null ? Optional.empty() : runtime;
     }
 
@@ -47,7 +50,7 @@ public record TaskSettings(
                 confined,
                 Optional.empty(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(), List.of());
     }
 
     /** Returns the field of a task, or {@link #NONE}. Agents use {@code ContainerConfig.settings} instead. */
@@ -65,7 +68,7 @@ public record TaskSettings(
                 confined,
                 routedPort,
                 generatedSecrets,
-                runtime);
+                runtime, steps);
     }
 
     public TaskSettings withImageResolution(ImageResolution other) {
@@ -78,7 +81,7 @@ public record TaskSettings(
                 confined,
                 routedPort,
                 generatedSecrets,
-                runtime);
+                runtime, steps);
     }
 
     public TaskSettings withKeptData(KeptDataRequest other) {
@@ -91,22 +94,22 @@ public record TaskSettings(
                 confined,
                 routedPort,
                 generatedSecrets,
-                runtime);
+                runtime, steps);
     }
 
     public TaskSettings withRoutedPort(Optional<Integer> port) {
         return new TaskSettings(
-                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, port, generatedSecrets, runtime);
+                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, port, generatedSecrets, runtime, steps);
     }
 
     /** Returns a copy with another {@link #killsLeftovers} and {@link #shutdownGrace}. */
     public TaskSettings withStop(boolean kills, Optional<Duration> grace) {
-        return new TaskSettings(image, imageResolution, keptData, kills, grace, confined, routedPort, generatedSecrets, runtime);
+        return new TaskSettings(image, imageResolution, keptData, kills, grace, confined, routedPort, generatedSecrets, runtime, steps);
     }
 
     public TaskSettings withGeneratedSecrets(List<String> names) {
         return new TaskSettings(
-                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort, names, runtime);
+                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort, names, runtime, steps);
     }
 
     public TaskSettings withRuntime(Optional<String> name) {
@@ -119,6 +122,11 @@ public record TaskSettings(
                 confined,
                 routedPort,
                 generatedSecrets,
-                name);
+                name, steps);
+    }
+
+    public TaskSettings withSteps(List<TaskStep> others) {
+        return new TaskSettings(
+                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort, generatedSecrets, runtime, others);
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.hosting;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.PreparationStep;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.reclaim.QosController;
 import io.moorage.api.reclaim.ResourceEstimator;
@@ -54,7 +55,8 @@ public enum ExtensionKind {
 
     static boolean isolates(Class<?> type) {
         return Containerizer.class.isAssignableFrom(type)
-                || Isolator.class.isAssignableFrom(type) || ResourceType.class.isAssignableFrom(type);
+                || Isolator.class.isAssignableFrom(type) || PreparationStep.class.isAssignableFrom(type)
+                || ResourceType.class.isAssignableFrom(type);
     }
 
     boolean includes(Class<?> type) {

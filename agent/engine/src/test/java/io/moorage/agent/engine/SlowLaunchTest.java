@@ -38,6 +38,16 @@ class SlowLaunchTest {
     }
 
     @Test
+    void shouldReportAnotherStepAtOnce() {
+        agent.launch(EngineHarness.task("t"));
+        progress("t", "Preparing (fetch): Fetching.");
+        agent.acknowledge("t");
+
+        assertThat(progress("t", "Preparing (fetch): Fetching.")).isEmpty();
+        assertThat(progress("t", "Preparing (secrets): Waiting.")).hasSize(1);
+    }
+
+    @Test
     void shouldKeepAnExecutorWhoseImageTakesLongerThanItsRegistrationTimeout() {
         launchExecutor();
         assertThat(progress("e", "0 MB")).isEmpty();

@@ -311,6 +311,7 @@ public final class AgentPart {
                 List.of(
                         List.of(builds.userStep()),
                         List.of(host.python().step(this::grantsOf), new FetchStep(fetcher, users), models.step(users)),
+                        List.of(host.plugins().preparationSteps()),
                         List.of(builds.step()),
                         // Secrets follow the downloads, so that they are current when the task starts.
                         List.of(secrets.step()),

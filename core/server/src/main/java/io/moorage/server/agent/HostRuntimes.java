@@ -43,6 +43,7 @@ record HostRuntimes(
                         RuntimeStatus.PROCESS, false, "The process runtime is disabled by --runtime docker."));
         var states = new RuntimeStates(listener);
         ofPlugins.subscribe(states::pluginsChanged);
+        extensions.subscribeSteps(states::stepsChanged);
         Consumer<RuntimeStatus> report = status -> states.builtInChanged(List.of(process, status));
         docker.ifPresentOrElse(
                 discovery -> discovery.subscribe(report),
@@ -55,6 +56,7 @@ record HostRuntimes(
         private final Consumer<List<RuntimeStatus>> listener;
         private List<RuntimeStatus> builtIn = List.of();
         private List<RuntimeStatus> provided = List.of();
+        private List<RuntimeStatus> steps = List.of();
 
         RuntimeStates(Consumer<List<RuntimeStatus>> listener) {
             this.listener = listener;
@@ -62,7 +64,12 @@ record HostRuntimes(
 
         synchronized void builtInChanged(List<RuntimeStatus> states) {
             builtIn = states;
-            listener.accept(Stream.concat(builtIn.stream(), provided.stream()).toList());
+            listener.accept(Stream.of(builtIn, provided, steps).flatMap(List::stream).toList());
+        }
+
+        synchronized void stepsChanged(List<RuntimeStatus> states) {
+            steps = states;
+            pluginsChanged(provided);
         }
 
         synchronized void pluginsChanged(List<RuntimeStatus> states) {

@@ -2,6 +2,7 @@ package io.moorage.workload.offer;
 
 import io.moorage.api.Internal;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.TaskStep;
 import io.moorage.api.isolation.PortFilter;
 import java.util.List;
 import java.util.function.Function;
@@ -51,7 +52,14 @@ public final class RuntimeDecider<W> implements Decider<W> {
                             .formatted(offer.label()));
         }
         for (var name : runtimes.apply(work)) {
-            if (RuntimeStatus.isOfPlugin(name)) {
+            if (TaskStep.isStep(name)) {
+                if (!offer.hasRuntime(name)) {
+                    return new Verdict.No(
+                            Verdict.Reason.CONSTRAINT,
+                            "agent %s has no plugin with the step '%s' (see moor plugin list)"
+                                    .formatted(offer.label(), name.substring(TaskStep.PREFIX.length())));
+                }
+            } else if (RuntimeStatus.isOfPlugin(name)) {
                 return offer.hasRuntime(name)
                         ? Verdict.YES
                         : new Verdict.No(

@@ -39,12 +39,13 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
     }
 
     /**
-     * Returns an error message if no agent has the specification's runtime, or that cannot run its tasks.
+     * Returns an error message if no agent has the specification's runtime or steps, or those reject its tasks.
      *
      * @since 0.6
      */
     public static Optional<String> runtimeViolation(Requester caller, TaskSpec spec, Optional<TaskSpec> stored) {
-        return spec.options().runtime().flatMap(any -> RuntimeField.violation(caller, spec, stored, sampleTask(spec)));
+        return spec.options().runtime().flatMap(any -> RuntimeField.violation(caller, spec, stored, sampleTask(spec)))
+                .or(() -> PrepareField.violation(caller, spec, stored));
     }
 
     /**

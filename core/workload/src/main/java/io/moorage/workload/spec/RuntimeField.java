@@ -3,6 +3,7 @@ package io.moorage.workload.spec;
 import io.moorage.api.Internal;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskStep;
 import io.moorage.api.containerizer.RuntimeFeatures;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.format.Field;
@@ -44,7 +45,9 @@ public final class RuntimeField {
         if (caller.runtimes().isEmpty() && RuntimeStatus.isOfPlugin(name)) {
             return Optional.empty();
         }
-        var known = caller.runtimes().orElse(List.of());
+        var known = caller.runtimes().orElse(List.of()).stream()
+                .filter(runtime -> !TaskStep.isStep(runtime.name()))
+                .toList();
         boolean ofTeam = caller.rules(spec.claim().role()).isPresent();
         var problems = known.stream()
                 .filter(runtime -> runtime.name().equals(name))

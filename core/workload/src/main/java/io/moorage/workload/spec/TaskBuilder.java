@@ -142,6 +142,7 @@ public final class TaskBuilder {
                                 spec.container().map(ContainerSpec::settings).orElse(ImageSettings.NONE),
                                 spec.isConfined())
                         .withRoutedPort(routedPort)
+                        .withSteps(spec.options().steps())
                         .withRuntime(spec.options().pluginRuntime())
                         .withGeneratedSecrets(spec.secrets().generatedNames()))
                 .configFiles(spec.files());

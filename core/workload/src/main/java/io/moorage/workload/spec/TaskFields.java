@@ -57,6 +57,7 @@ public final class TaskFields {
                     "A local directory, relative to the definition's file, that is uploaded into the sandbox."),
             PythonSpec.FIELD,
             ModelSpec.FIELD,
+            PrepareField.FIELD,
             Field.number(
                             "cpus",
                             0.001,

@@ -3,6 +3,7 @@ package io.moorage.workload.spec;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.TaskStep;
 import io.moorage.api.TokenScope;
 import io.moorage.workload.child.Owner;
 import io.moorage.workload.format.Units;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param submitter who last submitted a definition with a token; no definition can set it.
  * @param confinement the field {@code confined}.
  * @param runtime the field {@code runtime}.
+ * @param steps the field {@code prepare}, sorted by name.
  */
 @Experimental
 public record TaskOptions(
@@ -41,7 +43,8 @@ public record TaskOptions(
         List<ModelSpec> models,
         Optional<String> submitter,
         Confinement confinement,
-        Optional<String> runtime) {
+        Optional<String> runtime,
+        List<TaskStep> steps) {
     public static final TaskOptions NONE = new TaskOptions(
             List.of(),
             Optional.empty(),
@@ -71,6 +74,7 @@ public record TaskOptions(
         models = models == null ? List.of() : List.copyOf(models);
         submitter = Objects.requireNonNullElse(submitter, Optional.empty());
         confinement = Objects.requireNonNullElse(confinement, Confinement.NONE);
+        steps = steps == null ? List.of() : List.copyOf(steps);
         runtime = Objects.requireNonNullElse(runtime, Optional.empty());
     }
 
@@ -95,25 +99,32 @@ public record TaskOptions(
                 models,
                 Optional.empty(),
                 Confinement.NONE,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** Returns a copy with another submitter. */
     public TaskOptions withSubmitter(Optional<String> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, models, other, confinement, runtime);
+                outputs, notifications, stopTimeout, origin, token, mounts, python, models, other, confinement, runtime, steps);
     }
 
     /** Returns a copy with another confinement. */
     public TaskOptions withConfinement(Confinement other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, other, runtime);
+                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, other, runtime, steps);
+    }
+
+    /** Returns a copy with other steps. */
+    public TaskOptions withSteps(List<TaskStep> others) {
+        return new TaskOptions(
+                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, confinement, runtime, others);
     }
 
     /** Returns a copy with another runtime. */
     public TaskOptions withRuntime(Optional<String> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, confinement, other);
+                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, confinement, other, steps);
     }
 
     /** Returns the runtime if it is a plugin's. The image decides between the built-in ones. */
@@ -133,37 +144,38 @@ public record TaskOptions(
         return new TaskOptions(
                         outputs, Optional.empty(), stopTimeout, Optional.empty(), token, anonymous, python, models)
                 .withConfinement(confined() ? confinement : Confinement.NONE)
+                .withSteps(steps)
                 .withRuntime(pluginRuntime());
     }
 
     /** Returns a copy with other notifications, such as those of the workload for one of its parts. */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
         return new TaskOptions(
-                outputs, other, stopTimeout, origin, token, mounts, python, models, submitter, confinement, runtime);
+                outputs, other, stopTimeout, origin, token, mounts, python, models, submitter, confinement, runtime, steps);
     }
 
     /** Returns a copy with another origin. */
     public TaskOptions withOrigin(Optional<Origin> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, other, token, mounts, python, models, submitter, confinement, runtime);
+                outputs, notifications, stopTimeout, other, token, mounts, python, models, submitter, confinement, runtime, steps);
     }
 
     /** Returns a copy with other named volumes. */
     public TaskOptions withMounts(List<NamedMount> others) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, others, python, models, submitter, confinement, runtime);
+                outputs, notifications, stopTimeout, origin, token, others, python, models, submitter, confinement, runtime, steps);
     }
 
     /** Returns a copy with another Python environment. */
     public TaskOptions withPython(Optional<PythonSpec> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, other, models, submitter, confinement, runtime);
+                outputs, notifications, stopTimeout, origin, token, mounts, other, models, submitter, confinement, runtime, steps);
     }
 
     /** Returns a copy with other models. */
     public TaskOptions withModels(List<ModelSpec> others) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, others, submitter, confinement, runtime);
+                outputs, notifications, stopTimeout, origin, token, mounts, python, others, submitter, confinement, runtime, steps);
     }
 
     static TaskOptions read(Values task) {
@@ -178,7 +190,7 @@ public record TaskOptions(
                 ModelSpec.read(task),
                 Optional.empty(),
                 Confinement.read(task),
-                RuntimeField.read(task));
+                RuntimeField.read(task), PrepareField.read(task));
     }
 
     void write(ObjectNode task) {
@@ -187,6 +199,7 @@ public record TaskOptions(
         notifications.ifPresent(spec -> NotifyField.write(task, spec));
         python.ifPresent(spec -> spec.write(task));
         models.forEach(model -> model.write(task));
+        steps.forEach(step -> PrepareField.write(task, step));
         token.ifPresent(scope -> task.put("token", scope.word()));
         if (confined()) {
             task.put(Confinement.FIELD.name(), true);

@@ -8,6 +8,7 @@ import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SecretReference;
 import io.moorage.api.Stable;
+import io.moorage.api.TaskStep;
 import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.api.tenancy.RoleUser;
@@ -252,6 +253,9 @@ public record TaskSpec(
         var runtime =
                 options().pluginRuntime().orElse(image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS);
         var needed = options().python().isPresent() ? List.of(runtime, RuntimeStatus.PYTHON) : List.of(runtime);
+        if (!options().steps().isEmpty()) {
+            needed = Stream.concat(options().steps().stream().map(TaskStep::advertised), needed.stream()).toList();
+        }
         return PortFilter.isRequested(env)
                 ? Stream.concat(needed.stream(), Stream.of(RuntimeStatus.PORT_FILTER))
                         .toList()

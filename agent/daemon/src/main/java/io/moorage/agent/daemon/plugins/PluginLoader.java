@@ -6,6 +6,7 @@ import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.PortFilter;
+import io.moorage.api.isolation.PreparationStep;
 import io.moorage.api.reclaim.QosController;
 import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.resource.ResourceType;
@@ -86,6 +87,7 @@ final class PluginLoader {
                             code.extensions(Containerizer.class).stream().map(runtime -> "runtime " + runtime.name()),
                             names(code, ResourceType.class, "resource"),
                             names(code, Isolator.class, "isolator"),
+                            names(code, PreparationStep.class, "step"),
                             code.extensions(Isolator.class).stream()
                                     .filter(PortFilter.class::isInstance)
                                     .map(filter -> AgentPluginStatus.PORT_FILTER + " " + filter.name()),

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.extension;
 
+import io.moorage.api.RuntimeStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.Optional;
  * @param failure why no container may start
  */
 record ActiveExtensions(
-        List<GuardedExtension> isolators, List<GuardedExtension> resourceTypes, Optional<String> failure) {
+        List<GuardedExtension> isolators, List<GuardedExtension> resourceTypes, List<OpenStep> steps, Optional<String> failure) {
     static ActiveExtensions of(List<LoadedExtension> all, Optional<String> failure) {
         return new ActiveExtensions(
                 all.stream()
@@ -25,7 +26,16 @@ record ActiveExtensions(
                         .map(LoadedExtension::guarded)
                         .sorted(Comparator.comparing(GuardedExtension::name))
                         .toList(),
+                all.stream().flatMap(one -> one.step().stream()).toList(),
                 failure);
+    }
+
+    Optional<OpenStep> step(String name) {
+        return steps.stream().filter(one -> one.guarded().name().equals(name)).findFirst();
+    }
+
+    List<RuntimeStatus> advertisedSteps() {
+        return steps.stream().map(OpenStep::status).sorted(Comparator.comparing(RuntimeStatus::name)).toList();
     }
 
     boolean isEmpty() {

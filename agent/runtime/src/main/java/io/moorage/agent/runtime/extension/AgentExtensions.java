@@ -1,12 +1,15 @@
 package io.moorage.agent.runtime.extension;
 
+import io.moorage.agent.runtime.launch.StepContext;
 import io.moorage.agent.runtime.resource.HostInspection;
 import io.moorage.api.Resources;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.UnitLayout;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.PortFilter;
+import io.moorage.api.isolation.PreparationStep;
 import io.moorage.api.mesh.MeshNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +56,10 @@ public final class AgentExtensions implements AutoCloseable {
     /** The containers that have not terminated; empty until the runtimes have recovered. */
     private Optional<Supplier<List<ContainerConfig>>> known = Optional.empty();
 
+    /** The containers for which a plugin's step may hold anything. */
+    private final Map<StepContext, ContainerConfig> stepUsers = new ConcurrentHashMap<>();
+
+    private volatile Consumer<List<RuntimeStatus>> stepListener = steps -> {};
     private volatile Optional<PortFilter.Rules> portRules = Optional.empty();
     private volatile Optional<MeshNetwork.Membership> mesh = Optional.empty();
 
@@ -176,6 +183,7 @@ public final class AgentExtensions implements AutoCloseable {
                             .map(entry -> "agent plugin '%s' is not running (%s). Fix or remove the plugin"
                                     .formatted(entry.getKey(), entry.getValue())));
             withdrawn.stream().filter(name -> !resourceNames().contains(name)).forEach(inventory::remove);
+            stepListener.accept(active.advertisedSteps());
             previous.forEach(one -> one.guarded().close());
         } finally {
             lock.writeLock().unlock();
@@ -214,6 +222,22 @@ public final class AgentExtensions implements AutoCloseable {
         inventory.subscribe(configured, listener);
     }
 
+    /** Likewise reports the steps of plugins. */
+    public void subscribeSteps(Consumer<List<RuntimeStatus>> listener) {
+        try (var held = hold()) {
+            stepListener = listener;
+            listener.accept(held.active().advertisedSteps());
+        }
+    }
+
+    ActiveExtensions active() {
+        return active;
+    }
+
+    Map<StepContext, ContainerConfig> stepUsers() {
+        return stepUsers;
+    }
+
     /** Likewise reports the resources that have units. */
     public void subscribeUnits(Consumer<SortedMap<String, UnitLayout>> listener) {
         inventory.subscribeUnits(listener);
@@ -237,11 +261,15 @@ public final class AgentExtensions implements AutoCloseable {
         }
     }
 
-    private static void recoverIsolators(List<LoadedExtension> extensions, List<ContainerConfig> containers)
+    private void recoverIsolators(List<LoadedExtension> extensions, List<ContainerConfig> containers)
             throws ExtensionException {
         for (var one : extensions) {
             if (one.isIsolator()) {
                 one.guarded().run("recover", () -> one.guarded().isolator().recover(containers));
+            }
+            if (one.guarded().extension() instanceof PreparationStep step) {
+                var users = stepUsers.values().stream().distinct().toList();
+                one.guarded().run("recover", () -> step.recover(users));
             }
         }
     }
@@ -291,6 +319,7 @@ public final class AgentExtensions implements AutoCloseable {
     public void close() {
         inventory.subscribe(Resources.NONE, total -> {});
         inventory.subscribeUnits(units -> {});
+        stepListener = steps -> {};
         List.copyOf(plugins.keySet()).forEach(pluginId -> fail(pluginId, "the agent is stopping"));
     }
 

@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.extension;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.PreparationStep;
 import io.moorage.api.reclaim.QosController;
 import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.resource.ResourceType;
@@ -163,6 +164,7 @@ final class GuardedExtension {
     public String toString() {
         var kind = switch (extension) {
             case Isolator isolator -> "isolator";
+            case PreparationStep step -> "step";
             case ResourceEstimator estimator -> "estimator";
             case QosController controller -> "QoS controller";
             case ResourceType type -> "resource type";

@@ -11,6 +11,7 @@ import io.moorage.api.isolation.Preparation.Isolation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -121,11 +122,7 @@ final class LaunchPreparation {
 
     /** The runtimes reject most of these too, but cannot name the extension. */
     private void validate(Isolation isolation) {
-        isolation.environment().forEach((name, value) -> {
-            if (name.isEmpty() || name.contains("=") || name.contains("\0") || value.contains("\0")) {
-                throw new IllegalArgumentException("variable '%s' has an invalid name or value".formatted(name));
-            }
-        });
+        validateVariables(isolation.environment());
         isolation.mounts().forEach(mount -> HostVolumes.existing(Path.of(mount.hostPath())));
         isolation.devices().stream()
                 .filter(device -> !Files.exists(Path.of(device.hostPath())))
@@ -139,6 +136,14 @@ final class LaunchPreparation {
             }
             ParameterConflicts.validate(isolation.dockerOptions());
         }
+    }
+
+    static void validateVariables(Map<String, String> variables) {
+        variables.forEach((name, value) -> {
+            if (name.isEmpty() || name.contains("=") || name.contains("\0") || value.contains("\0")) {
+                throw new IllegalArgumentException("variable '%s' has an invalid name or value".formatted(name));
+            }
+        });
     }
 
     private static <T> List<T> concat(List<T> first, List<T> second) {

@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.extension;
 import io.moorage.api.Resources;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.PreparationStep;
 import io.moorage.api.resource.HostFacts;
 import io.moorage.api.resource.ResourceType;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class LoadedExtension {
     private volatile Optional<Detection> detection = Optional.empty();
     private volatile Optional<String> reported = Optional.empty();
     private volatile Optional<String> fault = Optional.empty();
+    private volatile Optional<OpenStep> step = Optional.empty();
     private boolean stopped;
 
     LoadedExtension(GuardedExtension guarded, ResourceInventory inventory, HostFacts host) {
@@ -50,7 +52,14 @@ final class LoadedExtension {
             interval = Collections.max(
                     List.of(intervalMin, guarded.call("detectionInterval", guarded.resourceType()::detectionInterval)));
         }
+        if (guarded.extension() instanceof PreparationStep declared) {
+            step = Optional.of(OpenStep.of(guarded, declared));
+        }
         inspect();
+    }
+
+    Optional<OpenStep> step() {
+        return step;
     }
 
     GuardedExtension guarded() {
@@ -80,7 +89,7 @@ final class LoadedExtension {
 
     boolean conflictsWith(LoadedExtension other) {
         return guarded.name().equals(other.guarded.name())
-                && ((isIsolator() && other.isIsolator()) || (isResourceType() && other.isResourceType()));
+                && ((isIsolator() && other.isIsolator()) || (isResourceType() && other.isResourceType()) || (step.isPresent() && other.step.isPresent()));
     }
 
     Stream<String> problems() {

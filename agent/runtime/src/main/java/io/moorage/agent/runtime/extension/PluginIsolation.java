@@ -58,6 +58,11 @@ public final class PluginIsolation {
         };
     }
 
+    /** Returns the steps of plugins, which must precede {@link #step}. */
+    public LaunchStep preparationSteps() {
+        return new PluginSteps(extensions, recovered);
+    }
+
     public LaunchStep step() {
         return new IsolationStep(this, extensions);
     }

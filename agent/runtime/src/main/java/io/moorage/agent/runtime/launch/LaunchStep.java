@@ -44,6 +44,11 @@ public interface LaunchStep {
         return Optional.empty();
     }
 
+    /** Returns the builder of the thread for {@link #prepare}. An interrupt of a virtual thread also closes its sockets. */
+    default Thread.Builder threads() {
+        return Thread.ofVirtual();
+    }
+
     /**
      * Does the work that precedes the start. A kill, the time limit and another step's failure interrupt it.
      *

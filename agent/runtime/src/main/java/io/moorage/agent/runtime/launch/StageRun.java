@@ -39,7 +39,7 @@ final class StageRun {
                 one.prepare();
                 return true;
             })) {
-                threads.add(Thread.ofVirtual().name("step-" + one.step.name()).start(one::prepare));
+                threads.add(one.step.threads().name("step-" + one.step.name()).start(one::prepare));
             }
         }
         if (!threads.isEmpty()) {

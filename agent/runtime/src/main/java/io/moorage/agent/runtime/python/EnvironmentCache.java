@@ -1,10 +1,10 @@
 package io.moorage.agent.runtime.python;
 
+import io.moorage.agent.runtime.FileTree;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.ContainerId;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -30,10 +30,6 @@ public final class EnvironmentCache {
     private static final Logger LOG = LoggerFactory.getLogger(EnvironmentCache.class);
     private static final String RECORD = ".installed";
     private static final String TEMPORARY = "tmp-";
-
-    /** Neither program follows a link. Only an agent that is not root needs the first. */
-    private static final String DELETE =
-            "[ \"$(id -u)\" = 0 ] || [ -L \"$0\" ] || chmod -R u+rwX \"$0\"; exec rm -rf --one-file-system \"$0\"";
 
     private final Path directory;
     private final Set<Path> temporary = ConcurrentHashMap.newKeySet();
@@ -98,21 +94,8 @@ public final class EnvironmentCache {
 
     /** If this fails, {@link #usedBytes} tries again. */
     void discard(Path path) {
-        try {
-            if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-                var process = new ProcessBuilder("/bin/sh", "-c", DELETE, path.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-                if (process.onExit().join().exitValue() != 0) {
-                    LOG.warn("Cannot delete '{}'. Check the disk and the mounts in it.", path);
-                }
-            }
-        } catch (IOException e) {
-            LOG.warn("Cannot delete '{}': {}", path, e.toString());
-        } finally {
-            temporary.remove(path);
-        }
+        FileTree.delete(path);
+        temporary.remove(path);
     }
 
     /** Returns the size of all environments, after deleting what interrupted installations have left. */

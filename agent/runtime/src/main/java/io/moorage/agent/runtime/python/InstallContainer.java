@@ -64,7 +64,7 @@ public final class InstallContainer {
                 .secrets(task.secrets())
                 .secretFiles(task.secretFiles())
                 .configFiles(task.configFiles())
-                .settings(TaskSettings.of(task))
+                .settings(TaskSettings.of(task).withSteps(List.of()))
                 .build();
         return new ContainerConfig(
                 new ContainerId(container.containerId().value() + SUFFIX),

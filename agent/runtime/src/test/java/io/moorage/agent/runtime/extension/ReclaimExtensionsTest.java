@@ -74,7 +74,7 @@ class ReclaimExtensionsTest {
 
         assertThat(estimate()).contains(TWO);
         assertThat(extensions.reclaim().evictions(SAMPLE, TWO)).contains(EVICTIONS);
-        assertThat(extensions.useIfEmpty(active -> {})).as("Launches stay fast").isTrue();
+        assertThat(extensions.useIfEmpty(() -> true)).as("Launches stay fast").isTrue();
         assertThatThrownBy(() -> extensions.put("other", List.of(new Estimator("other", () -> ONE))))
                 .hasMessageContaining("plugin 'mine' provides estimator 'mine'");
         extensions.remove("mine");

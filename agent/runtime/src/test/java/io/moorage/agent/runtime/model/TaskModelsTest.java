@@ -349,7 +349,7 @@ class TaskModelsTest {
 
             assertThat(failure()).contains("unsafe path").doesNotContain("\n");
         }
-        assertThat(directory).isEmptyDirectory();
+        assertThat(directory.toFile().list()).as("only the sandboxes").containsOnly("red-1", "red-2", "red-3");
     }
 
     @Test
@@ -394,7 +394,9 @@ class TaskModelsTest {
         launch(other);
         assertThat(failure()).contains("the agent's disk lacks 0.3 MiB");
         assertThat(hub.downloads("org/other", WEIGHTS)).isZero();
+        assertThat(models.cache().removeOne(directory)).as("the failed download").isTrue();
         assertThat(models.cache().removeOne(directory)).isFalse();
+        assertThat(files).exists();
 
         recording.exit(running.containerId());
         assertThat(outcomes.take()).isInstanceOf(ContainerEvent.Exited.class);
