@@ -106,6 +106,7 @@ class ClusterTest(unittest.TestCase):
             self.assertEqual(found["lost"], [])
             return found["complete"]
 
+        self.client._transport.json("PUT", _transport.url("cluster-resources", "licenses"), {"total": 2})
         for keywords in KEYWORDS:
             with self.subTest(keywords):
                 older = {"id": "same", **keywords}

@@ -3,7 +3,8 @@ import { Field, FormDialog, Table, resourceNames, resourceTitle, toast } from '.
 import { apiPath, call } from '../data/http';
 import { useRoleRights } from '../data/rights';
 import { useSummary } from '../data/summary';
-import type { RoleRow } from '../schema';
+import { useData } from '../data/use-data';
+import type { ClusterResourceList, RoleRow } from '../schema';
 
 interface Props {
   role: RoleRow;
@@ -16,7 +17,9 @@ async function save(setting: string, { role }: RoleRow, body: object | undefined
 }
 
 export function QuotaDialog({ role, onClose }: Props) {
-  const names = resourceNames(useSummary().data?.total ?? {}, role.guarantees, role.limits).filter((name) => name !== 'ports');
+  const ofCluster = useData<ClusterResourceList>('/moorage/v1/cluster-resources').data?.resources ?? [];
+  const totals = { ...useSummary().data?.total, ...Object.fromEntries(ofCluster.map(({ name, total }) => [name, total])) };
+  const names = resourceNames(totals, role.guarantees, role.limits).filter((name) => name !== 'ports');
   const setsGuarantees = useRoleRights(role.role)('setGuarantees');
   const submit = (values: FormData) => {
     const read = (side: string) =>

@@ -2,6 +2,7 @@ import { type Column, DialogButton, Field, FormDialog, PageHeader, ServerTable, 
 import { useRights } from '../data/rights';
 import type { RoleRow } from '../schema';
 import { navigate } from '../shell/router';
+import { ClusterResources } from './cluster-resources';
 
 const COLUMNS: Column<RoleRow>[] = [
   roleColumn,
@@ -38,6 +39,7 @@ export function RolesPage() {
         {may('configureRoles') && <ConfigureButton />}
       </PageHeader>
       <ServerTable title="Roles" path="/moorage/v1/lists/roles" defaultSort="role" columns={COLUMNS} rowKey={(row) => row.role} empty="No roles are in use." />
+      <ClusterResources />
     </>
   );
 }

@@ -27,6 +27,7 @@ import io.moorage.cli.rebalance.RebalanceVerb;
 import io.moorage.cli.roles.PriorityVerb;
 import io.moorage.cli.roles.QuotaVerb;
 import io.moorage.cli.roles.ReserveVerb;
+import io.moorage.cli.roles.ResourceVerb;
 import io.moorage.cli.roles.SharesVerb;
 import io.moorage.cli.roles.WeightVerb;
 import io.moorage.cli.secrets.SecretVerb;
@@ -305,6 +306,7 @@ public final class Moor {
         verbs.put("volume", VolumeVerb::new);
         verbs.put("quota", QuotaVerb::new);
         verbs.put("weight", WeightVerb::new);
+        verbs.put("resource", ResourceVerb::new);
         verbs.put("shares", SharesVerb::new);
         verbs.put("priority", PriorityVerb::new);
         verbs.put("connect", ConnectVerb::new);

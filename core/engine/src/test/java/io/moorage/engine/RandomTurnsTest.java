@@ -15,6 +15,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.VolumeSettings;
 import io.moorage.api.mesh.MeshPeer;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -29,6 +30,7 @@ import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.scene.CborChanges;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
+import io.moorage.engine.scene.NewTask;
 import io.moorage.engine.scene.Pool;
 import io.moorage.engine.scene.PreemptionPlay;
 import io.moorage.engine.scene.RandomDemand;
@@ -42,6 +44,7 @@ import io.moorage.engine.state.PageAppliers;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.turn.BackupCommands;
 import io.moorage.engine.turn.Turn;
+import io.moorage.link.Capabilities;
 import io.moorage.link.DiskAccount;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToMaster;
@@ -95,6 +98,7 @@ class RandomTurnsTest {
         new Play(SEEDS, reached).nameVolume();
         new Play(SEEDS, reached).joinMesh();
         new Play(SEEDS, reached).hold();
+        new Play(SEEDS, reached).holdSeats();
         new Play(SEEDS, reached).shareRevocable();
         TestTier.runSeeds(
                 CHOSEN_SEEDS,
@@ -143,6 +147,19 @@ class RandomTurnsTest {
                     agent.session(),
                     new DiskAccount(true, Optional.of(1L), List.of(), new TreeMap<>(), List.of(), List.of())));
             assertThat(framework.offers()).anyMatch(offer -> offer.resources().anyRevocable());
+        }
+
+        void holdSeats() {
+            var seat = Resources.NONE.with("seats", Scalar.of(1));
+            var agent = new FakeAgent(scene, "a")
+                    .advertises(Capabilities.CLUSTER_RESOURCES)
+                    .register();
+            agent.has(agent.resources().with("fpga", Scalar.of(1))).register();
+            scene.submit(new Command.SetClusterResource(new Ticket(1), "seats", Optional.of(Scalar.of(2))));
+            var framework = scene.framework("f");
+            var offer = framework.offerOf(agent);
+            framework.accept(offer, NewTask.named("t").on(offer).with(seat).build());
+            assertThat(scene.state().decided().clusterResources().inUse()).isEqualTo(seat);
         }
 
         void joinMesh() {

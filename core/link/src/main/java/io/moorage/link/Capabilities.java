@@ -22,11 +22,15 @@ public final class Capabilities {
     /** An agent keeps the names and connections of an environment's tasks apart from their team's. */
     public static final String ENVIRONMENTS = "environments";
 
+    /** A master stores resources that belong to no agent, and an agent runs tasks that hold some. */
+    public static final String CLUSTER_RESOURCES = "cluster-resources";
+
     public static final SortedSet<String> MASTER =
-            sorted(Set.of(PythonEnvironment.CAPABILITY, VolumeCopy.CAPABILITY, WITNESSES));
+            sorted(Set.of(CLUSTER_RESOURCES, PythonEnvironment.CAPABILITY, VolumeCopy.CAPABILITY, WITNESSES));
 
     /** The capabilities of agents. {@link RuntimeStatus#CAPABILITIES} lists those that depend on the host. */
     public static final SortedSet<String> AGENT = sorted(Set.of(
+            CLUSTER_RESOURCES,
             ENVIRONMENTS,
             PythonEnvironment.CAPABILITY,
             RuntimeStatus.BUILDAH,

@@ -40,6 +40,7 @@ class RouteDecisionsTest {
     private static final Map<String, String> BODIES = Map.ofEntries(
             entry("/quota/{role}", "{'limits':{'cpus':9}}"),
             entry("/weights/{role}", "{'weight':3}"),
+            entry("/cluster-resources/{name}", "{'total':3}"),
             entry("/priorities/{role}", "{'priority':3}"),
             entry(
                     "/maintenance/schedule",

@@ -277,7 +277,8 @@ class RunEndToEndTest {
                 "name: needs-b, command: x, schedule: R1//PT1H|needs-b",
                 "id: needs-c, tasks: [x]|needs-c"
             })
-    void shouldNameAResourceThatNoAgentHas(String fields, String id) throws Exception {
+    void shouldNameAResourceThatIsLacking(String fields, String id) throws Exception {
+        up.api().put("/moorage/v1/cluster-resources/fpga", "{\"total\":0}");
         run("{%s, cpus: 0.1, gpus: 1, resources: {fpga: 2}}".formatted(fields), "--detach");
 
         up.await(

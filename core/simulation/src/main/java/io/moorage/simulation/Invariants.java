@@ -44,6 +44,10 @@ final class Invariants {
     private final Map<SimAgent, List<ContainerConfig>> looked = new IdentityHashMap<>();
     private final List<Runnable> taskChecks = new ArrayList<>();
     private ClusterState before = ClusterState.EMPTY;
+
+    /** The highest total of each cluster resource so far. */
+    private Resources clusterTotal = Resources.NONE;
+
     private final QuotaInvariant quotas = new QuotaInvariant();
     private final PreemptionInvariant preemptions = new PreemptionInvariant(SimCluster.PREEMPT_AFTER);
     private final OptimisticInvariant optimistic = new OptimisticInvariant();
@@ -71,6 +75,7 @@ final class Invariants {
         }
         taskChecks.forEach(Runnable::run);
         Set<TaskKey> running = new HashSet<>();
+        var ofCluster = Resources.NONE;
         for (var agent : agents) {
             var used = Resources.NONE;
             for (var config : agent.runningTasks()) {
@@ -80,6 +85,11 @@ final class Invariants {
                 }
                 used = used.plus(config.task().resources().nonRevocable());
             }
+            ofCluster = ofCluster.plus(before.decided().clusterResources().within(used));
+            if (!clusterTotal.contains(ofCluster)) {
+                throw world.broken("I2: tasks use %s, but the cluster has only %s.".formatted(ofCluster, clusterTotal));
+            }
+            used = before.decided().clusterResources().without(used);
             var all = agent.info().resources().flattened();
             if (!all.contains(used.flattened())) { // a volume that is shared counts once
                 throw world.broken(
@@ -109,6 +119,8 @@ final class Invariants {
         });
         var news = new Novelty(before, turn.after());
         before = turn.after();
+        clusterTotal =
+                clusterTotal.plus(before.decided().clusterResources().total().minusUpTo(clusterTotal));
         if (news.nothing()) {
             return;
         }
@@ -141,9 +153,8 @@ final class Invariants {
                 .filter(offer -> offer.agentId().equals(agent.id()))
                 .map(MadeOffer::resources)
                 .toList());
-        if (!agent.info()
-                .resources()
-                .contains(agent.used().plus(offered).nonRevocable().exclusive())) {
+        var taken = state.decided().clusterResources().without(agent.used().plus(offered));
+        if (!agent.info().resources().contains(taken.nonRevocable().exclusive())) {
             throw world.broken("I2: agent '%s' has %s, but %s is used and %s offered."
                     .formatted(agent.id().value(), agent.info().resources(), agent.used(), offered));
         }

@@ -13,6 +13,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -455,5 +456,12 @@ public final class SimCluster {
     public void setSecret(Role role, String name, String value) {
         var secret = new StoredSecret(new SecretId(role, name), "key", Blob.utf8(value), world().now());
         master().operate(ticket -> new Command.SetSecret(ticket, secret, Optional.empty()), () -> {});
+    }
+
+    /** Declares a cluster resource, or changes its total. */
+    public void setClusterResource(String name, double total) {
+        master().operate(
+                        ticket -> new Command.SetClusterResource(ticket, name, Optional.of(Scalar.of(total))),
+                        () -> {});
     }
 }

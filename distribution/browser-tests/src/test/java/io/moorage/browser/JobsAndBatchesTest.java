@@ -123,6 +123,7 @@ class JobsAndBatchesTest extends DetailPageTest {
     @Tag("full")
     @Tag("console")
     void shouldShowGpusAndCustomResources() throws IOException {
+        up.api().put("/moorage/v1/cluster-resources/fpga", "{\"total\":8}");
         var needs = ",\"gpus\":1,\"resources\":{\"fpga\":2}";
         up.services().create("{\"id\":\"needs\",\"cmd\":\"x\"" + needs + "}");
         up.api().post("/moorage/v1/batch", "{\"id\":\"needs\",\"tasks\":[\"x\"]" + needs + "}");
@@ -133,6 +134,8 @@ class JobsAndBatchesTest extends DetailPageTest {
             page.reload();
             assertThat(page.getByText("1 gpus, 2 fpga")).isVisible();
         }
+        page.navigate(up.url() + "/#/roles");
+        assertThat(page.getByLabel("Cluster resources")).containsText("fpga");
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param principal empty if authentication is off
  * @param roles the roles to which its token is confined, descendants included; empty if it is not confined
  * @param runtimes the runtimes of plugins that the agents have; empty if the request's definitions are not checked against them
+ * @param resources the custom resources that its definitions may request; empty if any name is accepted
  */
 @Stable
 public record Requester(
@@ -27,18 +28,22 @@ public record Requester(
         @Experimental UserAcl users,
 
         @Experimental(since = "0.6") @Compatible("A master of 0.5 has no runtimes of plugins.")
-        Optional<List<RuntimeStatus>> runtimes) {
+        Optional<List<RuntimeStatus>> runtimes,
+
+        @Experimental(since = "0.6") @Compatible("An older plugin accepts any resource name.")
+        Optional<KnownResources> resources) {
     public static final Requester UNRESTRICTED = of(List.of(), LaunchPolicy.NONE);
 
     public Requester {
         roles = List.copyOf(roles);
         runtimes = runtimes == null ? Optional.empty() : runtimes.map(List::copyOf);
+        resources = resources == null ? Optional.empty() : resources;
     }
 
-    /** Creates a caller who may name any runtime. */
+    /** Creates a caller who may name any runtime and resource. */
     @Experimental
     public Requester(Optional<String> principal, List<Role> roles, LaunchPolicy policy, UserAcl users) {
-        this(principal, roles, policy, users, Optional.empty());
+        this(principal, roles, policy, users, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -48,7 +53,17 @@ public record Requester(
      */
     @Experimental(since = "0.6")
     public Requester withRuntimes(List<RuntimeStatus> known) {
-        return new Requester(principal, roles, policy, users, Optional.of(known));
+        return new Requester(principal, roles, policy, users, Optional.of(known), resources);
+    }
+
+    /**
+     * Returns a copy that may request only these custom resources.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Requester withResources(KnownResources known) {
+        return new Requester(principal, roles, policy, users, runtimes, Optional.of(known));
     }
 
     /** Returns an anonymous caller to whom no ACLs apply. */
@@ -78,7 +93,7 @@ public record Requester(
      */
     @Experimental(since = "0.6")
     public Requester confiningDefaultRole(boolean confines) {
-        return new Requester(principal, roles, policy, users.confiningDefaultRole(confines), runtimes);
+        return new Requester(principal, roles, policy, users.confiningDefaultRole(confines), runtimes, resources);
     }
 
     /** Returns whether the caller may see and change the role's workloads. */

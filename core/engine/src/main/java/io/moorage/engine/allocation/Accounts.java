@@ -2,7 +2,9 @@ package io.moorage.engine.allocation;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
+import io.moorage.api.Value.Scalar;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Set;
 
 /** What agents have and claimants hold, entered wherever it counts: in the shares of claimants and roles, and against quotas. */
@@ -14,6 +16,7 @@ final class Accounts {
     private final RevocableLedger revocable;
     private final Set<String> excluded;
     private long[] total = new long[0];
+    private Map<String, Scalar> ofCluster = Map.of();
 
     /** @param excluded names of resources that count in nobody's share */
     Accounts(
@@ -37,6 +40,19 @@ final class Accounts {
         dimensions.add(all, sign, total, 0);
         shares.total(dimensions.without(excluded, total));
         revocable.shares().total(dimensions.without(excluded, total));
+    }
+
+    /** Replaces the totals of the cluster resources. */
+    void countCluster(Map<String, Scalar> totals) {
+        if (!totals.equals(ofCluster)) {
+            count(Resources.of(ofCluster), -1);
+            ofCluster = totals;
+            count(Resources.of(totals), 1);
+        }
+    }
+
+    Resources ofCluster() {
+        return Resources.of(ofCluster);
     }
 
     /** Every vector gets a column for each resource that was never seen before. */

@@ -52,6 +52,7 @@ public final class AllocationIndex {
     private final FollowedChanges changes;
     private final EndedOffers ended = new EndedOffers();
     private final DeviceTable devices = new DeviceTable();
+    private final ClusterResourceOffers clusterResources = new ClusterResourceOffers();
 
     private long[] refusing = new long[1];
 
@@ -84,7 +85,10 @@ public final class AllocationIndex {
 
     /** Whether a cycle could make an offer that the one before could not. */
     public boolean due() {
-        return agents.anyDue() || optimists.anyLate() || (!revocable.wanted().isEmpty() && agents.anyChanged());
+        return agents.anyDue()
+                || optimists.anyLate()
+                || clusterResources.due()
+                || (!revocable.wanted().isEmpty() && agents.anyChanged());
     }
 
     /** Whether it is due for somebody who wants more than before, not only for what became free. */
@@ -94,6 +98,7 @@ public final class AllocationIndex {
 
     /** Counts what was only noted until now; before each plan. */
     public void settle(ClusterState state) {
+        accounts.countCluster(state.decided().clusterResources().totals());
         if (quotas.follow(state.decided().roles())) {
             shares.weigh(quotas.decided());
             revocable.shares().weigh(quotas.decided());
@@ -176,6 +181,10 @@ public final class AllocationIndex {
     public Snapshot snapshot(ClusterState state, long number, Function<Claimant, List<Shape>> waiting) {
         devices.refresh(agents, state);
         return new Snapshot(this, state, number, waiting);
+    }
+
+    public ClusterResourceOffers clusterResources() {
+        return clusterResources;
     }
 
     DeviceTable devices() {

@@ -250,6 +250,19 @@ final class FilterTable {
         refusals[slot] = 0;
     }
 
+    /** Forgets all of the claimant's filters on one agent. */
+    void lift(int slot, int claimant) {
+        var all = refusedAt(slot);
+        for (int place = 0; place < all.size(); place++) {
+            if (Bits.holds(all.get(place).claimants, claimant)) {
+                Bits.clear(all.get(place).claimants, claimant);
+                refusals[slot]--;
+                forget(claimant, place, slot);
+            }
+        }
+        answeredFor[slot] = null;
+    }
+
     private void forget(int claimant, int bundle, int slot) {
         var ends = byClaimant[claimant];
         if (ends != null) {

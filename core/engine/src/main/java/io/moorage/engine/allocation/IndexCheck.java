@@ -38,7 +38,7 @@ final class IndexCheck {
     }
 
     private void agents() {
-        var total = new long[index.dimensions().count()];
+        var total = index.dimensions().vector(index.accounts().ofCluster());
         for (var agent : state.agents()) {
             int slot = index.agents().slot(agent.id());
             var offers = state.live().offers().all().stream()

@@ -11,6 +11,7 @@ public final class QuotaGate {
     private final AllocationIndex index;
     private final ClusterState state;
     private final QuotaLedger ledger;
+    private Resources ofCluster;
 
     /** Settles the index. The gate is valid until the next change. */
     public QuotaGate(AllocationIndex index, ClusterState state) {
@@ -18,6 +19,7 @@ public final class QuotaGate {
         this.state = state;
         index.settle(state);
         ledger = new QuotaLedger(index);
+        ofCluster = index.clusterResources().free(state);
         if (ledger.promises()) {
             addWithheld();
         }
@@ -25,6 +27,7 @@ public final class QuotaGate {
 
     private void addWithheld() {
         ledger.addFree(index.dimensions().vector(index.agents().freeButWithheld(state)));
+        ledger.addFree(index.dimensions().vector(index.clusterResources().free(state)));
     }
 
     /** Counts an offer as rescinded, which can leave its role short of its guarantee. */
@@ -36,6 +39,11 @@ public final class QuotaGate {
         }
     }
 
+    /** Returns whether these amounts of cluster resources are neither in use nor offered. */
+    public boolean isFree(Resources clusterAmounts) {
+        return ofCluster.contains(clusterAmounts);
+    }
+
     /** Charges the plain amounts to the claimant's role, unless that would break a limit or another role's guarantee. */
     public boolean take(Claimant claimant, Resources amounts) {
         int number = ledger.of(index.claimants().leaf(index.claimants().find(claimant.frameworkId(), claimant.role())));
@@ -45,6 +53,7 @@ public final class QuotaGate {
             return false;
         }
         ledger.take(number, vector, 0);
+        ofCluster = ofCluster.minusUpTo(amounts);
         return true;
     }
 }

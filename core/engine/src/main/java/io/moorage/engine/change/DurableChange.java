@@ -15,9 +15,12 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.format.Compatible;
+import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.mesh.MeshPeer;
+import io.moorage.link.Capabilities;
 import io.moorage.link.volume.NamedVolume;
 import java.time.Duration;
 import java.time.Instant;
@@ -322,4 +325,23 @@ public sealed interface DurableChange extends Change {
     /** The record of a destroyed volume was removed. */
     @TypeName("VolumeForgotten")
     record VolumeForgotten(String volumeId) implements DurableChange {}
+
+    /** A cluster resource was declared or resized. Without a total, it was removed. */
+    @TypeName("ClusterResourceSet")
+    @Requires(Capabilities.CLUSTER_RESOURCES)
+    record ClusterResourceSet(String name, Optional<Scalar> total) implements DurableChange {}
+
+    /** The tasks and executors of an agent now hold these amounts of cluster resources. */
+    @TypeName("ClusterResourcesHeld")
+    @Compatible("Only follows ClusterResourceSet. It must never be rejected, because its launch would still be sent.")
+    record ClusterResourcesHeld(AgentId agentId, Resources amounts) implements DurableChange {}
+
+    /** An agent, or the node pools of a framework, can bring these custom resources. */
+    @TypeName("ResourceNamesReported")
+    @Requires(Capabilities.CLUSTER_RESOURCES)
+    record ResourceNamesReported(String source, List<String> names) implements DurableChange {
+        public ResourceNamesReported {
+            names = List.copyOf(names);
+        }
+    }
 }

@@ -17,6 +17,7 @@ import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.allocation.Grant;
 import io.moorage.api.mesh.MeshPeer;
 import io.moorage.api.mesh.MeshRange;
@@ -239,6 +240,9 @@ public sealed interface Command {
             priorities = Collections.unmodifiableMap(new LinkedHashMap<>(priorities));
         }
     }
+
+    /** Declares or resizes a cluster resource. Without a total, removes it. */
+    record SetClusterResource(Ticket ticket, String name, Optional<Scalar> total) implements Command {}
 
     /**
      * Stores a new token.

@@ -2,6 +2,7 @@ package io.moorage.engine.explain;
 
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.resource.CountedResources;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -11,7 +12,7 @@ public final class Amounts {
     private Amounts() {}
 
     public static String text(Resources some) {
-        var scalars = some.flattened().byName().entrySet().stream()
+        var scalars = CountedResources.asAmounts(some).byName().entrySet().stream()
                 .filter(entry -> entry.getValue() instanceof Scalar)
                 .map(entry -> text(entry.getKey(), (Scalar) entry.getValue()))
                 .collect(Collectors.joining(", "));
@@ -28,7 +29,7 @@ public final class Amounts {
 
     /** What is missing of {@code wanted}. */
     public static Resources lack(Resources wanted, Resources has) {
-        var held = has.flattened();
+        var held = CountedResources.asAmounts(has);
         var lack = new TreeMap<String, Scalar>();
         wanted.byName().forEach((name, value) -> {
             if (value instanceof Scalar scalar && scalar.thousandths() > held.thousandths(name)) {

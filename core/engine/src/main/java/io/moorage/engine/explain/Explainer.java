@@ -114,7 +114,8 @@ public final class Explainer {
     public Explanation explain(ClusterState state, Question question, Instant now) {
         var planner = planners.apply(now);
         var review = new PlanReview(planner.allocator(), index);
-        var asked = new Pair.Explained(state, index, recent, question.wanted(), now, planner.elsewhere());
+        var ofAgents = state.decided().clusterResources().without(question.wanted());
+        var asked = new Pair.Explained(state, index, recent, ofAgents, now, planner.elsewhere());
         var all = claimants(state, question.subject());
         var explained = all.stream()
                 .limit(CLAIMANTS_MAX)
@@ -157,8 +158,11 @@ public final class Explainer {
         var own = review.of(claimant.frameworkId(), claimant.role());
         var tally = new Tally(asked, own);
         var none = ClaimantRule.firstThatSaysNo(state, own);
+        var lack = ClusterResourceLack.of(state, claimant.role(), question.wanted());
         if (none.isPresent()) {
             tally.nobody(none.get(), claimant);
+        } else if (lack.isPresent()) {
+            tally.lacksClusterResource(lack.get());
         } else {
             question.agentId()
                     .ifPresentOrElse(

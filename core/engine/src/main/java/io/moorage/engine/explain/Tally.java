@@ -51,6 +51,10 @@ final class Tally {
                         "", "", Resources.NONE, rule.sentence(claimant), List.of(rule.advice(claimant))));
     }
 
+    void lacksClusterResource(String sentence) {
+        count(ClusterResourceLack.NAME).add(() -> new AgentAnswer("", "", Resources.NONE, sentence, List.of()));
+    }
+
     private Count count(String rule) {
         return refused.computeIfAbsent(rule, name -> new Count());
     }

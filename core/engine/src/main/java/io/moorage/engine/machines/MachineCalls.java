@@ -18,6 +18,7 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.command.agents.DeactivateAgentHandler;
 import io.moorage.engine.command.agents.DrainAgentHandler;
 import io.moorage.engine.command.agents.MarkAgentGoneHandler;
+import io.moorage.engine.command.resources.ResourceNames;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.sharing.Sharing;
 import io.moorage.engine.volumes.VolumeDemand;
@@ -49,6 +50,7 @@ public final class MachineCalls {
                 rented.all(view),
                 overhead);
         var draft = new Result.Draft();
+        ResourceNames.ofPools(view, draft, caller, call.templates());
         Outbox.send(view, draft, caller, new SchedulerEvent.CapacitySurveyed(survey));
         return draft;
     }

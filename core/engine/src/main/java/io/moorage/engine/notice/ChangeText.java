@@ -121,6 +121,11 @@ public record ChangeText(Function<AgentId, String> hostname, Function<FrameworkI
                 cluster("The rules were changed to version %d."
                         .formatted(c.rules().version()));
             case DurableChange.SecretKeyRotated c -> cluster("The encryption key of secrets was rotated.");
+            case DurableChange.ClusterResourceSet c ->
+                cluster("Cluster resource '%s' was %s."
+                        .formatted(
+                                c.name(),
+                                c.total().map(total -> "set to " + total).orElse("removed")));
             case DurableChange.RestoreEditsAllowed c -> cluster("Edits were allowed in the restored cluster.");
             case DurableChange.RestoreConfirmed c -> cluster("The restore was confirmed.");
             default -> List.of();

@@ -2,6 +2,7 @@ package io.moorage.engine.offer;
 
 import io.moorage.api.demand.Shape;
 import io.moorage.engine.allocation.AllocationIndex;
+import io.moorage.engine.allocation.ClusterResourceCycle;
 import io.moorage.engine.allocation.Plan;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.Claimant;
@@ -49,6 +50,7 @@ public final class OfferCycle implements Handler<MakeOffers> {
         if (late.isPresent()) {
             index.lookAgain();
         }
+        ClusterResourceCycle.liftFilter(index, view.state());
         var joined = index.joined(view.live().offers());
         if (outside.decides(now)) {
             if (!index.anythingToGrant()) {
@@ -76,6 +78,7 @@ public final class OfferCycle implements Handler<MakeOffers> {
         LimitEvictions.evict(view, draft, index.excessOverLimits(view.state()));
         index.addRevocable(view.state(), plan)
                 .forEach(offer -> Rescinds.offer(view, draft, offer, OfferEnd.Cause.REVOKED));
+        ClusterResourceCycle.addTo(plan, index, view.state());
         var offers = outcome(view, joined, index.shared(plan.columns(index)), index.askAgain(plan), now);
         offers.changes().forEach(draft::change);
         offers.effects().forEach(draft::effect);

@@ -6,6 +6,7 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.resource.CountedResources;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.command.View;
@@ -76,7 +77,8 @@ public record AgentSuitability(OfferRules rules, boolean protectsServices) {
 
     /** Returns whether a task of this size fits the agent when nothing else runs there. */
     public static boolean fitsEmpty(AgentInfo agent, Role role, Resources need) {
-        return agent.resources().allocatableTo(role).nonRevocable().flattened().contains(need)
+        var all = agent.resources().allocatableTo(role).nonRevocable().flattened();
+        return (all.contains(need) || CountedResources.asAmounts(all).contains(need))
                 && Devices.of(agent).fits(Waiting.Need.unitsOf(need));
     }
 }

@@ -4,7 +4,10 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import io.moorage.engine.state.LiveAgent;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -12,22 +15,32 @@ import java.util.stream.Stream;
 final class Axes {
     private final List<String> names;
     private final long[] total;
+    private final Set<String> counted = new HashSet<>();
 
     Axes(List<LiveAgent> agents) {
         this(agents.stream().map(LiveAgent::info));
     }
 
     Axes(Stream<AgentInfo> agents) {
+        this(agents, Resources.NONE);
+    }
+
+    /** The cluster resources come last, so that a vector without them is a prefix. */
+    Axes(Stream<AgentInfo> agents, Resources ofCluster) {
         var sums = new TreeMap<String, Long>();
         for (var agent : agents.toList()) {
             agent.resources().nonRevocable().flattened().byName().forEach((name, value) -> {
                 if (value instanceof Scalar amount) {
                     sums.merge(name, amount.thousandths(), Long::sum);
+                } else if (!Resources.BUILT_IN.contains(name)) {
+                    counted.add(name);
                 }
             });
         }
-        names = List.copyOf(sums.keySet());
-        total = sums.values().stream().mapToLong(Long::longValue).toArray();
+        var all = new LinkedHashMap<>(sums);
+        ofCluster.byName().keySet().forEach(name -> all.put(name, ofCluster.thousandths(name)));
+        names = List.copyOf(all.keySet());
+        total = all.values().stream().mapToLong(Long::longValue).toArray();
     }
 
     List<String> names() {
@@ -74,6 +87,11 @@ final class Axes {
             }
         }
         return true;
+    }
+
+    /** Returns whether agents have one of the scalars only as a set or range. */
+    boolean anyCounted(Resources some) {
+        return counted.stream().anyMatch(name -> some.thousandths(name) > 0 && !names.contains(name));
     }
 
     Resources resources(long[] vector) {

@@ -51,6 +51,8 @@ final class ClusterSnapshot {
     /** Counts only what runs. A role keeps its guarantee by that, and not by what it has been promised. */
     final QuotaBounds quotaHeld;
 
+    final ClusterResourceBudget clusterResources;
+
     private final long[] mostFree;
     private final DemandTable demands;
     private final Releases releases;
@@ -129,6 +131,8 @@ final class ClusterSnapshot {
                 view.state(),
                 axes.names(),
                 offered.stream().map(offer -> axes.plain(offer.resources())).reduce(free, Vectors::plus));
+        clusterResources = new ClusterResourceBudget(view.state());
+        offered.forEach(offer -> clusterResources.add(offer.role(), offer.resources()));
         quotaNow = new QuotaBounds(quota);
         quotaHeld = new QuotaBounds(quota);
         offered.forEach(

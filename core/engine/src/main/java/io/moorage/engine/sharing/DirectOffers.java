@@ -22,6 +22,7 @@ import io.moorage.engine.effect.UnrenderedOffers;
 import io.moorage.engine.effect.UnrenderedOffers.Column;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
+import io.moorage.link.Capabilities;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,6 +87,13 @@ final class DirectOffers {
 
     /** Makes all of the offers or none. */
     Outcome offer(Claimant claimant, Optional<String> heldFor, List<Row> rows) {
+        var ofCluster = Resources.sum(rows.stream().map(this::ofCluster).toList());
+        if (!ofCluster.isEmpty() && !rows.stream().allMatch(this::isCapable)) {
+            return Outcome.DENIED;
+        }
+        if (!ofCluster.isEmpty() && !gate().isFree(ofCluster)) {
+            return Outcome.WAIT;
+        }
         int before = rescinded.size();
         boolean clear = true;
         for (var row : rows) {
@@ -125,6 +133,14 @@ final class DirectOffers {
         return lastMade;
     }
 
+    private Resources ofCluster(Row row) {
+        return view.decided().clusterResources().within(row.resources());
+    }
+
+    private boolean isCapable(Row row) {
+        return ofCluster(row).isEmpty() || row.agent().info().capabilities().contains(Capabilities.CLUSTER_RESOURCES);
+    }
+
     private boolean clearWay(Claimant claimant, Row row) {
         for (var offer : view.allocation().offersOf(row.agent().id())) {
             if (rescinded.contains(offer.id()) || direct.test(offer.id()) || !isInWay(claimant, row, offer)) {
@@ -143,14 +159,15 @@ final class DirectOffers {
             Rescinds.offer(view, draft, offer, OfferEnd.Cause.HELD);
         }
         var free = left(row.agent());
-        return free.contains(row.resources())
+        return free.contains(row.resources().minusUpTo(ofCluster(row)))
                 && (free.ports().count()
                         >= Math.min(row.tasks(), row.agent().unused().ports().count()));
     }
 
     private boolean isInWay(Claimant claimant, Row row, MadeOffer offer) {
         var free = left(row.agent());
-        return !row.resources().minusUpTo(free).intersect(offer.resources()).isEmpty()
+        var lacking = row.resources().minusUpTo(ofCluster(row)).minusUpTo(free);
+        return !lacking.intersect(offer.resources()).isEmpty()
                 || offer.resources().ports().count() > free.ports().count()
                 || !reserved(offer.resources().exclusive(), claimant.role()).isEmpty();
     }

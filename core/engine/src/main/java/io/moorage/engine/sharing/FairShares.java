@@ -95,12 +95,13 @@ public final class FairShares {
             Instant now,
             boolean revocable) {
         var agents = state.offerableAgents();
-        axes = new Axes(agents);
+        var ofCluster = state.decided().clusterResources().total();
+        axes = new Axes(agents.stream().map(LiveAgent::info), ofCluster);
         decided = state.decided();
         total = Arrays.stream(axes.total()).asDoubleStream().toArray();
         root = new Node(total.length);
         var budget = revocable ? new double[total.length] : total.clone();
-        var largest = axes.zero();
+        var largest = axes.plain(ofCluster);
         for (var agent : agents) {
             var size = axes.regular(agent.info().resources());
             largest = Vectors.plus(largest, Vectors.minus(size, largest));
@@ -290,7 +291,7 @@ public final class FairShares {
     }
 
     private static void add(double[] sum, long[] amounts, int times) {
-        for (int i = 0; i < sum.length; i++) {
+        for (int i = 0; i < amounts.length; i++) {
             sum[i] += (double) amounts[i] * times;
         }
     }

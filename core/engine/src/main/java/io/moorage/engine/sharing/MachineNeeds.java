@@ -151,7 +151,8 @@ final class MachineNeeds {
     }
 
     private static Resources each(Work work, Work.Piece piece) {
-        return work.waiting.demand.shapes().get(piece.shape()).resources().scalars();
+        return work.ofAgent(
+                work.waiting.demand.shapes().get(piece.shape()).resources().scalars());
     }
 
     /** Returns the suitable templates, without those that would go to other roles' guarantees. */

@@ -165,6 +165,9 @@ final class Planner {
         var claim = waiting.claim;
         int promised = claim != null && claim.stopsTasks() ? claim.units() : 0;
         int before = work.units;
+        if ((work.units == 0 && work.lacksClusterResources) || work.needsItems()) {
+            return;
+        }
         if (work.units == 0) {
             plan.note(waiting, Remedy.Kind.FITS);
             return;
@@ -327,7 +330,7 @@ final class Planner {
         var rows = placement.parts().entrySet().stream()
                 .map(entry -> new DirectOffers.Row(
                         entry.getKey().agent,
-                        work.resources(entry.getValue()),
+                        work.offer(entry.getValue()),
                         entry.getValue().tasks()))
                 .toList();
         var outcome = direct++ < DIRECT_DEMANDS_MAX

@@ -49,6 +49,9 @@ final class Work {
     /** Whether agents that the framework has declined count as usable. */
     boolean retriesDeclined;
 
+    /** Whether more tasks wait than the cluster resources suffice for. They are not among the units. */
+    boolean lacksClusterResources;
+
     private final ClusterSnapshot cluster;
     private @Nullable FrameworkInfo framework;
     private final Map<AgentSpace, Integer> assigned = new HashMap<>();
@@ -93,7 +96,11 @@ final class Work {
 
     /** Returns the tasks that have neither a direct offer nor the place of a terminated task. */
     static Work unplaced(ClusterSnapshot cluster, PlannerState state, Waiting waiting) {
-        return new Work(cluster, waiting, waiting.offeredTasks + state.replacements.placesFor(waiting));
+        var work = new Work(cluster, waiting, waiting.offeredTasks + state.replacements.placesFor(waiting));
+        int wanted = work.units;
+        work.units = cluster.clusterResources.take(waiting.demand, wanted);
+        work.lacksClusterResources = work.units < wanted;
+        return work;
     }
 
     Role role() {
@@ -138,7 +145,17 @@ final class Work {
 
     /** Returns whether the cluster has every kind of resource that the work needs. */
     boolean known() {
-        return waiting.demand.shapes().stream().allMatch(shape -> cluster.axes.knows(shape.resources()));
+        return waiting.demand.shapes().stream().allMatch(shape -> cluster.axes.knows(ofAgent(shape.resources())));
+    }
+
+    /** Returns the resources without those of the cluster. */
+    Resources ofAgent(Resources resources) {
+        return cluster.view.decided().clusterResources().without(resources);
+    }
+
+    /** Returns whether the tasks request items of a set or range, which only ordinary offers contain. */
+    boolean needsItems() {
+        return waiting.demand.shapes().stream().anyMatch(shape -> cluster.axes.anyCounted(shape.resources()));
     }
 
     /** Returns whether the tasks are expected to end by themselves. */
@@ -177,7 +194,8 @@ final class Work {
 
     /** Returns whether one of the tasks could run on an agent that does not exist yet. */
     boolean fitsNew(Piece piece, AgentInfo agent) {
-        var need = waiting.demand.shapes().get(piece.shape()).resources().flattened();
+        var need =
+                ofAgent(waiting.demand.shapes().get(piece.shape()).resources().flattened());
         return AgentSuitability.fitsEmpty(agent, role(), need)
                 && cluster.suitability.suitsTemplate(framework(), waiting.agentNeeds(piece.shape()), agent);
     }
@@ -215,5 +233,13 @@ final class Work {
     /** Returns the unreserved resources that the tasks need on one agent. */
     Resources resources(Placement.Part part) {
         return cluster.axes.resources(part.plain()).plus(part.ports());
+    }
+
+    /** Returns those resources with the tasks' cluster resources. */
+    Resources offer(Placement.Part part) {
+        var declared = cluster.view.decided().clusterResources();
+        return declared.anyDeclared()
+                ? resources(part).plus(declared.within(Resources.sum(part.units())))
+                : resources(part);
     }
 }

@@ -39,7 +39,8 @@ public record Decided(
         RemovedSecrets removedSecrets,
         ClusterRules rules,
         Optional<RotatedKey> secretKey,
-        NamedVolumes volumes) {
+        NamedVolumes volumes,
+        ClusterResources clusterResources) {
     /** Frameworks that are over and still known, the last ones; as many as Mesos' {@code --max_completed_frameworks}. */
     public static final int TORN_DOWN_MAX = 50;
 
@@ -61,7 +62,8 @@ public record Decided(
             RemovedSecrets.NONE,
             ClusterRules.NONE,
             Optional.empty(),
-            NamedVolumes.NONE);
+            NamedVolumes.NONE,
+            ClusterResources.NONE);
 
     public Optional<AdmittedAgent> agent(AgentId id) {
         return Optional.ofNullable(agents.get(id));
@@ -188,6 +190,10 @@ public record Decided(
 
     Decided with(NamedVolumes changed) {
         return copy(next -> next.volumes = changed);
+    }
+
+    Decided with(ClusterResources changed) {
+        return copy(next -> next.clusterResources = changed);
     }
 
     private Decided copy(Consumer<DecidedDraft> change) {

@@ -2,6 +2,7 @@ package io.moorage.engine.state;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.DurableChange.AgentAdmitted;
 import io.moorage.engine.change.DurableChange.AgentDeactivated;
@@ -76,6 +77,9 @@ public final class DecidedAppliers {
             case AgentDrained drained -> agent(decided, drained.agentId(), AdmittedAgent::drained);
             case AgentMarkedGone marked ->
                 agent(decided, marked.agentId(), agent -> agent.gone(marked.at(), marked.cause()))
+                        .with(decided.clusterResources()
+                                .withHeld(marked.agentId(), Resources.NONE)
+                                .withBrought(marked.agentId().value(), List.of()))
                         .withFewerGone();
             case AgentReactivated reactivated -> agent(decided, reactivated.agentId(), AdmittedAgent::reactivated);
             case FrameworkSubscribed subscribed -> frameworkSubscribed(decided, subscribed);
@@ -123,7 +127,8 @@ public final class DecidedAppliers {
             case MachinesTakenDown taken -> decided.with(decided.maintenance().takenDown(taken.machines()));
             case MachinesBroughtUp brought -> decided.with(decided.maintenance().broughtUp(brought.machines()));
             case AgentTakenDown taken ->
-                agent(decided, taken.agentId(), agent -> agent.takenDown(taken.at(), taken.told()));
+                agent(decided, taken.agentId(), agent -> agent.takenDown(taken.at(), taken.told()))
+                        .with(decided.clusterResources().withHeld(taken.agentId(), Resources.NONE));
             case RolePrioritySet set -> decided.with(decided.role(set.role()).with(set.priority()));
             case DurableChange.RestoreStarted started ->
                 decided.withHold(Optional.of(new RestoreHold(started, List.of(), Optional.empty())));
@@ -137,6 +142,12 @@ public final class DecidedAppliers {
             case DurableChange.VolumeSet set -> decided.with(decided.volumes().with(set.volume()));
             case DurableChange.VolumeForgotten forgotten ->
                 decided.with(decided.volumes().without(forgotten.volumeId()));
+            case DurableChange.ClusterResourceSet set ->
+                decided.with(decided.clusterResources().with(set));
+            case DurableChange.ClusterResourcesHeld held ->
+                decided.with(decided.clusterResources().withHeld(held.agentId(), held.amounts()));
+            case DurableChange.ResourceNamesReported reported ->
+                decided.with(decided.clusterResources().withBrought(reported.source(), reported.names()));
             case DurableChange.SecretSet set -> decided.with(set.secret());
             case DurableChange.RulesChanged changed -> decided.with(changed.rules());
             case DurableChange.SecretKeyRotated rotated -> decided.with(rotated.key());

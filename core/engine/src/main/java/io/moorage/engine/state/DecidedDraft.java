@@ -30,6 +30,7 @@ final class DecidedDraft {
     ClusterRules rules;
     Optional<RotatedKey> secretKey;
     NamedVolumes volumes;
+    ClusterResources clusterResources;
 
     DecidedDraft(Decided decided) {
         nextAgentNumber = decided.nextAgentNumber();
@@ -47,6 +48,7 @@ final class DecidedDraft {
         rules = decided.rules();
         secretKey = decided.secretKey();
         volumes = decided.volumes();
+        clusterResources = decided.clusterResources();
     }
 
     Decided build() {
@@ -65,6 +67,7 @@ final class DecidedDraft {
                 removedSecrets,
                 rules,
                 secretKey,
-                volumes);
+                volumes,
+                clusterResources);
     }
 }

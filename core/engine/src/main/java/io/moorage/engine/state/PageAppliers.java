@@ -72,6 +72,10 @@ public final class PageAppliers {
         decided.removedSecrets()
                 .lastVersions()
                 .forEach((id, last) -> add(pages, new StatePage.RemovedSecret(id, last)));
+        var clusterResources = decided.clusterResources().changes();
+        if (!clusterResources.isEmpty()) {
+            add(pages, new StatePage.OfClusterResources(clusterResources));
+        }
         if (decided.rules().version() > 0) {
             add(pages, new StatePage.Rules(decided.rules()));
         }
@@ -208,6 +212,7 @@ public final class PageAppliers {
                 case StatePage.Rules stored -> new ClusterState(state.decided().with(stored.rules()), state.live());
                 case StatePage.SecretKey rotated ->
                     new ClusterState(state.decided().with(rotated.key()), state.live());
+                case StatePage.OfClusterResources stored -> withClusterResources(state, stored);
                 case StatePage.Tokens tokens -> withTokens(state, tokens);
                 case StatePage.Hold held ->
                     new ClusterState(state.decided().withHold(Optional.of(held.hold())), state.live());
@@ -311,6 +316,14 @@ public final class PageAppliers {
                 agent.disk(),
                 agent.volumes(),
                 agent.volumeDiskMib());
+    }
+
+    private static ClusterState withClusterResources(ClusterState state, StatePage.OfClusterResources page) {
+        var decided = state.decided();
+        for (var change : page.changes()) {
+            decided = DecidedAppliers.apply(decided, change);
+        }
+        return new ClusterState(decided, state.live());
     }
 
     private static ClusterState withFramework(ClusterState state, StatePage.Framework page) {

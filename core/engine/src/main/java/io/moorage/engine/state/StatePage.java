@@ -15,6 +15,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.engine.change.ClusterRules;
+import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.PolicyExemption;
@@ -255,6 +256,19 @@ public sealed interface StatePage {
         @Override
         public String name() {
             return "volume/" + volume.id();
+        }
+    }
+
+    /** The cluster resources and their use. */
+    @TypeName("OfClusterResources")
+    record OfClusterResources(List<DurableChange> changes) implements StatePage {
+        public OfClusterResources {
+            changes = List.copyOf(changes);
+        }
+
+        @Override
+        public String name() {
+            return "cluster-resources";
         }
     }
 }

@@ -96,7 +96,8 @@ public final class VisibleStateApplier {
                 RemovedSecrets.NONE,
                 ClusterRules.NONE,
                 Optional.empty(),
-                all.volumes().filter(sight::role));
+                all.volumes().filter(sight::role),
+                all.clusterResources());
     }
 
     private <T> PMap<FrameworkId, T> seen(PMap<FrameworkId, T> all) {

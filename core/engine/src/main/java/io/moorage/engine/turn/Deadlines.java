@@ -193,6 +193,9 @@ final class Deadlines {
             case DurableChange.SecretSet c -> {}
             case DurableChange.RulesChanged c -> {}
             case DurableChange.SecretKeyRotated c -> {}
+            case DurableChange.ClusterResourceSet c -> {}
+            case DurableChange.ClusterResourcesHeld c -> {}
+            case DurableChange.ResourceNamesReported c -> {}
             case DurableChange.SecretRemoved c -> {}
         }
     }

@@ -191,6 +191,7 @@ public final class DecidedImage implements CommittedImage {
                 .sorted(Comparator.comparing(IssuedToken::issuedAt).reversed())
                 .forEach(token -> changes.add(new DurableChange.TokenIssued(token)));
         decided.volumes().all().forEach(volume -> changes.add(new DurableChange.VolumeSet(volume)));
+        changes.addAll(decided.clusterResources().changes());
         // First, because some of them have been created again.
         decided.removedSecrets()
                 .lastVersions()

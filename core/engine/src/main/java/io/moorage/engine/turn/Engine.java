@@ -15,11 +15,15 @@ import io.moorage.engine.change.OfferEnd;
 import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Deadline;
+import io.moorage.engine.command.Rescinds;
+import io.moorage.engine.command.Result;
 import io.moorage.engine.command.Result.Outcome;
 import io.moorage.engine.command.View;
 import io.moorage.engine.command.dispatch.GatedParts;
 import io.moorage.engine.command.dispatch.Handlers;
 import io.moorage.engine.command.explain.ExplainHandler;
+import io.moorage.engine.command.resources.ClusterResourceUse;
+import io.moorage.engine.command.resources.ResourceNames;
 import io.moorage.engine.discovery.AddressFeed;
 import io.moorage.engine.discovery.ProtectionFeed;
 import io.moorage.engine.discovery.RouteFeed;
@@ -67,6 +71,8 @@ final class Engine {
     private final ProtectionFeed protection = new ProtectionFeed();
     private final MeshFeed mesh;
     private final RentedAgents rented = new RentedAgents();
+    private final ClusterResourceUse clusterUse = new ClusterResourceUse();
+    private final ResourceNames resourceNames = new ResourceNames();
     private final VolumeController volumes;
     private ClusterState state;
     private long turns;
@@ -155,6 +161,7 @@ final class Engine {
                     }
                     volumes.follow(state, change, now);
                     rented.follow(state, change, now);
+                    allocation.clusterResources().follow(state, change, now);
                     rented.uploads().follow(change, turns + 1);
                     apply(change);
                 }
@@ -164,6 +171,7 @@ final class Engine {
         };
         var parts = new GatedParts(applied, capabilities);
         handlers.handle(parts, command, now);
+        settleClusterResources(parts, now);
         volumes.settle(parts::view, parts::accept, now);
         vacate.follow(command);
         vacate.touchedMoves().forEach(agentId -> handlers.settleMoves(parts, agentId, now));
@@ -183,6 +191,16 @@ final class Engine {
         return new Turn(++turns, changes, effects, state);
     }
 
+    private void settleClusterResources(Handlers.Parts parts, Instant now) {
+        parts.accept(clusterUse.settle(state));
+        parts.accept(resourceNames.settle(parts.view()));
+        for (var offer : allocation.clusterResources().settle(allocation, state, sharing.demands(), now)) {
+            var draft = new Result.Draft();
+            Rescinds.offer(parts.view(), draft, offer, OfferEnd.Cause.HELD);
+            parts.accept(draft.build());
+        }
+    }
+
     private void apply(Change change) {
         var before = state;
         state = ClusterAppliers.apply(before, change);
@@ -197,6 +215,8 @@ final class Engine {
         routes.follow(change, state.decided());
         protection.follow(change);
         mesh.follow(change);
+        clusterUse.follow(change, state);
+        resourceNames.follow(change);
     }
 
     /** The cycle that has become due since the last one, if any. */
@@ -240,6 +260,7 @@ final class Engine {
         starved.shift(step);
         sharing.clockStepped(step, now);
         rented.clockStepped(now);
+        allocation.clusterResources().clockStepped(now);
         outside.shift(step);
         addresses.clockStepped(step);
         protection.clockStepped(step);
@@ -294,7 +315,9 @@ final class Engine {
     }
 
     private Optional<Instant> nextRound() {
-        return Deadlines.earlier(nextAddresses(), volumes.nextRound());
+        return Deadlines.earlier(
+                Deadlines.earlier(nextAddresses(), volumes.nextRound()),
+                allocation.clusterResources().nextRound());
     }
 
     Optional<Instant> nextDeadline() {

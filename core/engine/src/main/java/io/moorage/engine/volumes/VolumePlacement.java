@@ -99,7 +99,7 @@ public final class VolumePlacement {
         }
         var best = suitable.stream()
                 .min(Comparator.comparingLong((LiveAgent agent) -> users().filter(user -> !suits(user, agent)
-                                        || !AgentSuitability.fitsEmpty(agent.info(), role, user.resources()))
+                                        || !AgentSuitability.fitsEmpty(agent.info(), role, ofAgent(user)))
                                 .count())
                         .thenComparing(agent -> state.decided()
                                 .maintenance()
@@ -303,5 +303,9 @@ public final class VolumePlacement {
                                 .flatMap(other -> other.move().map(NamedVolume.Move::target).or(other::holder).stream())
                                 .toList())
                 .stream();
+    }
+
+    private Resources ofAgent(NamedVolume.User user) {
+        return state.decided().clusterResources().without(user.resources());
     }
 }

@@ -4,6 +4,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
+import io.moorage.api.resource.CountedResources;
 import io.moorage.engine.command.View;
 import io.moorage.engine.sharing.AgentNeeds;
 import io.moorage.engine.sharing.AgentSuitability;
@@ -82,10 +83,11 @@ record WaitingUsers(View view, Map<FrameworkId, ? extends Map<String, Demand>> d
 
     /** A task that has not grown waits for its turn on a busy holder, which is cheaper than a move. */
     private boolean excludes(LiveAgent holder, NamedVolume volume, User user, Shape shape) {
-        var need = shape.resources().scalars();
+        var need = view.decided().clusterResources().without(shape.resources().scalars());
         boolean fits = user.resources().contains(need)
                 ? AgentSuitability.fitsEmpty(holder.info(), volume.role(), need)
-                : holder.unused().allocatableTo(volume.role()).flattened().contains(need);
+                : CountedResources.asAmounts(holder.unused().allocatableTo(volume.role()))
+                        .contains(need);
         return !fits
                 || view.decided()
                         .framework(user.frameworkId())

@@ -80,11 +80,19 @@ public final class StateRules {
                         .toList()));
         var offered = sum(offersWhere(offer -> offer.agentId().equals(agent.id())));
         rule(agent.used().equals(used), "%s uses %s, its tasks %s.", agent.id(), agent.used(), used);
+        var cluster = state.decided().clusterResources();
+        rule(
+                cluster.heldOn(agent.id()).equals(cluster.within(used)),
+                "%s uses %s, but %s is stored.",
+                agent.id(),
+                used,
+                cluster.heldOn(agent.id()));
         rule(
                 agent.info()
                         .resources()
-                        .contains(agent.used()
-                                .plus(offered)
+                        .contains(state.decided()
+                                .clusterResources()
+                                .without(agent.used().plus(offered))
                                 .exclusive()
                                 .filter(kind -> !kind.revocable() || !agent.lendsIdleResources())),
                 "%s has %s, but %s is used and %s offered.",

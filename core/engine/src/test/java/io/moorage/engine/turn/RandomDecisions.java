@@ -168,7 +168,18 @@ final class RandomDecisions {
                                 : chance()
                                         ? rulesChanged()
                                         : new DurableChange.SecretKeyRotated(new RotatedKey(key(), instant()));
-            case 18 -> new AgentDeactivated(agent(), instant());
+            case 18 ->
+                chance()
+                        ? new AgentDeactivated(agent(), instant())
+                        : chance()
+                                ? new DurableChange.ClusterResourcesHeld(
+                                        agent(), Resources.NONE.with("seats", Scalar.of(random.nextInt(3))))
+                                : chance()
+                                        ? new DurableChange.ResourceNamesReported(agent().value(), List.of("fpga"))
+                                        : new DurableChange.ClusterResourceSet(
+                                                "seats",
+                                                Optional.of(Scalar.of(random.nextInt(3)))
+                                                        .filter(any -> chance()));
             case 19 -> new AgentReactivated(agent());
             case 20 -> new AgentDrainStarted(agent(), new DrainConfig(grace(), chance()), instant());
             case 21 -> new AgentDrained(agent());

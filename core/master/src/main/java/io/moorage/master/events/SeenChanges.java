@@ -69,6 +69,9 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case DurableChange.SecretSet c -> false;
             case DurableChange.RulesChanged c -> false;
             case DurableChange.SecretKeyRotated c -> false;
+            case DurableChange.ClusterResourceSet c -> false;
+            case DurableChange.ClusterResourcesHeld c -> false;
+            case DurableChange.ResourceNamesReported c -> false;
             case DurableChange.SecretRemoved c -> false;
         };
     }

@@ -35,6 +35,7 @@ public final class Authority {
             Action.GET_MAINTENANCE_SCHEDULE,
             Action.GET_MAINTENANCE_STATUS);
 
+    private final KnownResourceCache resources = new KnownResourceCache();
     private final ActiveRules rules;
     private final MasterLoop loop;
     private final TaskTokenAcls.Cache taskTokens = new TaskTokenAcls.Cache();
@@ -221,7 +222,8 @@ public final class Authority {
 
     /** Returns a caller who submits definitions, with the runtimes of plugins that those may name. */
     public Requester submitting(Requester caller) {
-        return caller.withRuntimes(loop.published().state().agents().stream()
+        return caller.withResources(resources.of(loop.published().state()))
+                .withRuntimes(loop.published().state().agents().stream()
                 .flatMap(agent -> agent.info().runtimes().stream())
                 .filter(runtime -> RuntimeStatus.isOfPlugin(runtime.name()))
                 .map(runtime -> runtime.with(true, ""))

@@ -60,6 +60,8 @@ record CommandPolicy(Authority authority, ClusterState state) {
             case Command.SetPriorities c ->
                 c.priorities().keySet().stream()
                         .allMatch(role -> authority.changesShare(caller, Action.UPDATE_WEIGHT, role, false));
+            case Command.SetClusterResource c ->
+                !caller.confined() && authority.allows(caller, Action.UPDATE_QUOTA, Optional.empty());
             case Command.Explain c -> sees(caller, c.question().subject());
             // Mesos' ACLs for agents apply to all of them or none.
             case Command.DeactivateAgent c -> authority.allows(caller, Action.DEACTIVATE_AGENT, Optional.empty());

@@ -64,6 +64,7 @@ public enum Lane {
             case Command.SetQuotas c -> CALLS;
             case Command.SetWeights c -> CALLS;
             case Command.SetPriorities c -> CALLS;
+            case Command.SetClusterResource c -> CALLS;
             case Command.ConfirmRestore c -> CALLS;
             case Command.AllowRestoreEdits c -> CALLS;
             case Command.IssueToken c -> CALLS;

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 public final class RoleRoutes implements Feature {
     @Override
     public void mount(Routes routes) {
+        ClusterResourceRoutes.mount(routes);
         routes.read(
                 RoleApi.LIST_QUOTAS,
                 call -> new RoleApi.QuotaList(quotas(call.state(), role -> true).toList()));

@@ -8,6 +8,7 @@ import io.moorage.protocol.api.AlertApi;
 import io.moorage.protocol.api.BackupApi;
 import io.moorage.protocol.api.BundleApi;
 import io.moorage.protocol.api.CertificateApi;
+import io.moorage.protocol.api.ClusterResourceApi;
 import io.moorage.protocol.api.DiscoveryApi;
 import io.moorage.protocol.api.ExplainApi;
 import io.moorage.protocol.api.HistoryApi;
@@ -66,7 +67,9 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea("volumes", "Named volumes and their snapshots", List.of(NamedVolumeApi.class)),
             new ApiArea("maintenance", "Maintenance windows", List.of(MaintenanceApi.class)),
             new ApiArea(
-                    "roles", "Quotas, weights, priorities and fair shares", List.of(RoleApi.class, SharingApi.class)),
+                    "roles",
+                    "Quotas, weights, priorities, fair shares and cluster resources",
+                    List.of(RoleApi.class, SharingApi.class, ClusterResourceApi.class)),
             new ApiArea(
                     "tasks",
                     "Sandbox files, exec, measured usage and history",

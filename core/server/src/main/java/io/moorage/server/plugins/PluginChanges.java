@@ -19,6 +19,7 @@ import io.moorage.hosting.SettingChanges;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.api.WorkloadApi;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +32,8 @@ import java.util.regex.Pattern;
 /** Installs, restarts and removes a plugin on the master, on this host's agents, or on both. */
 public final class PluginChanges {
     private static final String REMEDY = "Check the plugins with 'moor plugin list'.";
+    private static final int REGISTRATION_POLLS = 100;
+    private static final Duration REGISTRATION_POLL_INTERVAL = Duration.ofMillis(100);
     private static final Pattern FAILED_ACTION =
             Pattern.compile("^(?:Cannot (?:install|\\w+ plugin) '[^']*': )+([a-z]?)");
 
@@ -87,6 +90,9 @@ public final class PluginChanges {
             var request = new Request(Action.INSTALL, found.zip().id().value(), settings);
             var done = agents.send(request, Optional.of(found.zip().file()), failure);
             var plugin = done.firstEntry().getValue();
+            if (plugin.provides().contains("resource ")) {
+                awaitRegistration(plugin);
+            }
             print.accept("%s %s is running on %s, SHA-256 %s."
                     .formatted(plugin.id(), plugin.version(), Words.count(done.size(), "agent"), plugin.sha256()));
             print.accept("It provides: %s.".formatted(plugin.provides()));
@@ -96,6 +102,21 @@ public final class PluginChanges {
             print.accept("The zip also holds agent extensions. Install it on each agent's host too.");
         }
         return output;
+    }
+
+    /** Waits until the master knows a new resource, because it rejects definitions that request an unknown one. */
+    private void awaitRegistration(AgentPluginStatus plugin) throws InterruptedException {
+        try {
+            for (int attempt = 0; attempt < REGISTRATION_POLLS; attempt++) {
+                var answer = master.get().get("/moorage/v1/lists/agent-plugins?limit=100");
+                if (!answer.ok() || answer.json().findValuesAsText("sha256").contains(plugin.sha256())) {
+                    return;
+                }
+                Thread.sleep(REGISTRATION_POLL_INTERVAL);
+            }
+        } catch (FailedException unreachable) {
+            print.accept("The master will learn of the plugin's resources when the agent registers.");
+        }
     }
 
     private ObjectNode installProvider(PluginZip zip, SettingChanges settings, String failure) {

@@ -1,6 +1,7 @@
 package io.moorage.workload.offer;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.CommandInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
@@ -15,6 +16,7 @@ import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import io.moorage.api.VolumeSupport;
 import io.moorage.api.machine.MachineAttributes;
+import io.moorage.api.resource.CountedResources;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
@@ -160,10 +162,26 @@ public final class AgentOffer {
 
     private TaskInfo allocate(TaskInfo task, RoleClaim claim) {
         var allocated = task.with(allocate(task.taskId().value(), task.resources(), claim));
+        if (CountedResources.anyIn(allocated.resources())) {
+            allocated = withItemVariables(allocated);
+        }
         if (!task.volumes().isEmpty()) {
             mount(task.volumes().stream().map(NamedMount::of).toList());
         }
         return allocated;
+    }
+
+    /** A custom executor finds the items in the task's resources instead. */
+    private static TaskInfo withItemVariables(TaskInfo task) {
+        if (task.executor().filter(ExecutorInfo::custom).isPresent()) {
+            return task;
+        }
+        var old = task.command();
+        var environment = new TreeMap<>(old.environment());
+        environment.putAll(CountedResources.variables(task.resources()));
+        return task.toBuilder()
+                .command(new CommandInfo(old.shell(), old.value(), old.arguments(), environment, old.uris(), old.user()))
+                .build();
     }
 
     /** Places named volumes on this agent and subtracts their disk, for a trial placement. A launch does this by itself. */
@@ -190,7 +208,8 @@ public final class AgentOffer {
         return first.volumeSupport();
     }
 
-    private Resources allocate(String id, Resources wanted, RoleClaim claim) {
+    private Resources allocate(String id, Resources amounts, RoleClaim claim) {
+        var wanted = CountedResources.anyIn(left) ? CountedResources.choose(amounts, claim.usable(left)) : amounts;
         var found = !claim.revocable()
                         && (left.special().isEmpty() || !wanted.converted().isEmpty())
                 ? wanted
@@ -276,9 +295,9 @@ public final class AgentOffer {
         return first.heldFor();
     }
 
-    /** Returns the remaining resources that the claim can use, summed by name. */
+    /** Returns the remaining resources that the claim can use, summed by name. Custom sets and ranges are counted. */
     public Resources free(RoleClaim claim) {
-        return free.computeIfAbsent(claim, same -> claim.usable(left).flattened());
+        return free.computeIfAbsent(claim, same -> CountedResources.asAmounts(claim.usable(left)));
     }
 
     /** Returns the role's {@link Offer#quotaLimits}. */

@@ -12,6 +12,7 @@ import io.moorage.api.tenancy.ServiceProtection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +36,9 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
                 spec.options().token().isPresent()
                         ? spec.withSubmitter(caller.users().submitter())
                         : spec,
-                violation(caller, spec).or(() -> runtimeViolation(caller, spec, stored)));
+                violation(caller, spec)
+                        .or(() -> runtimeViolation(caller, spec, stored))
+                        .or(() -> unknownResource(caller, spec, stored.stream())));
     }
 
     /**
@@ -46,6 +49,23 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
     public static Optional<String> runtimeViolation(Requester caller, TaskSpec spec, Optional<TaskSpec> stored) {
         return spec.options().runtime().flatMap(any -> RuntimeField.violation(caller, spec, stored, sampleTask(spec)))
                 .or(() -> PrepareField.violation(caller, spec, stored));
+    }
+
+    /**
+     * Returns an error message if the specification requests a resource that its tasks could never get. The resources of
+     * the stored specifications are exempt, so that a workload can still be changed after its agents have left.
+     *
+     * @since 0.6
+     */
+    public static Optional<String> unknownResource(Requester caller, TaskSpec spec, Stream<TaskSpec> stored) {
+        boolean revocable = spec.claim().revocable();
+        var names = new TreeSet<>(spec.sizes().others().keySet());
+        stored.filter(old -> old.claim().revocable() == revocable)
+                .forEach(old -> names.removeAll(old.sizes().others().keySet()));
+        return caller.resources()
+                .flatMap(known -> names.stream()
+                        .flatMap(name -> known.problem(name, revocable).stream())
+                        .findFirst());
     }
 
     /**

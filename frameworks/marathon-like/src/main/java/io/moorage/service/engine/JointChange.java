@@ -282,6 +282,7 @@ final class JointChange {
                 .forEach(id -> refuse(Refusal.of(
                         Kind.FORBIDDEN, "Dependency '%s' is in another role. Remove the dependency.".formatted(id))));
         DefinitionRules.parameters(given).ifPresent(this::refuse);
+        DefinitionRules.resources(turn.caller(), given, stored).ifPresent(this::refuse);
         IpProtocolRules.check(given).ifPresent(this::refuse);
         TemplateRules.check(given).ifPresent(this::refuse);
         var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));

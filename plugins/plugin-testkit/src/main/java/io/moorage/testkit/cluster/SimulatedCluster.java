@@ -213,6 +213,17 @@ public final class SimulatedCluster {
         cluster.setSecret(role, name, value);
     }
 
+    /**
+     * Declares a resource that belongs to no agent, as {@code moor resource set} does. The simulation fails if the tasks
+     * on all hosts ever hold more than its highest total.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public void setClusterResource(String name, double total) {
+        cluster.setClusterResource(name, total);
+    }
+
     /** Makes the task exit now with the given code. */
     public void exit(RunningTask task, int code) {
         end(task, new ExitStatus.Exited(code));

@@ -108,7 +108,10 @@ public final class RegisterAgentHandler implements Handler<RegisterAgent> {
         draft.change(new AgentConnected(
                 id,
                 admitted.slot(),
-                info.with(info.resources().withConverted(converted)),
+                // An agent's own resource with the name of a cluster resource would add to the total.
+                info.with(view.decided()
+                        .clusterResources()
+                        .without(info.resources().withConverted(converted))),
                 command.session(),
                 register.agentVersion(),
                 register.tasks()));

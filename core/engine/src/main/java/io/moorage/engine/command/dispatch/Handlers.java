@@ -76,6 +76,7 @@ import io.moorage.engine.command.plugins.RemovePluginHandler;
 import io.moorage.engine.command.plugins.StoreRecords;
 import io.moorage.engine.command.plugins.StoredAlerts;
 import io.moorage.engine.command.plugins.SubscribePluginHandler;
+import io.moorage.engine.command.resources.SetClusterResourceHandler;
 import io.moorage.engine.command.roles.SetPrioritiesHandler;
 import io.moorage.engine.command.roles.SetQuotasHandler;
 import io.moorage.engine.command.roles.SetWeightsHandler;
@@ -247,6 +248,7 @@ public final class Handlers {
             case SetQuotas c -> answer(parts, c.ticket(), setQuotas.handle(view, c, now));
             case SetWeights c -> answer(parts, c.ticket(), setWeights.handle(view, c, now));
             case SetPriorities c -> answer(parts, c.ticket(), setPriorities.handle(view, c, now));
+            case Command.SetClusterResource c -> answer(parts, c.ticket(), SetClusterResourceHandler.handle(view, c));
             case IssueToken c -> answer(parts, c.ticket(), issueToken.handle(view, c, now));
             case Command.RevokePrincipal c ->
                 answer(parts, c.ticket(), RevokeTokenHandler.revokeAll(view, c.principal(), now));

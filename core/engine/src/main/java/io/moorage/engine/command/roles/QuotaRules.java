@@ -116,7 +116,7 @@ final class QuotaRules {
         var total = view.agents().stream()
                 .filter(LiveAgent::connected)
                 .map(agent -> agent.info().resources().nonRevocable().scalars())
-                .reduce(Resources.NONE, Resources::plus);
+                .reduce(view.decided().clusterResources().total(), Resources::plus);
         for (var resource : resources()) {
             long promised = promised(resource, wanted.keySet());
             // A guarantee that stays as it is does not block a change of the limit.

@@ -152,7 +152,8 @@ final class OfferUse {
 
     private void convert(Convert convert) {
         var change = convert.change();
-        var problem = OperationValidation.problem(change, role, framework(), left, total);
+        var ofAgent = view.decided().clusterResources().without(left);
+        var problem = OperationValidation.problem(change, role, framework(), ofAgent, total);
         if (problem.isEmpty() && change instanceof ResourceOperation.Destroy destroy) {
             problem = OperationValidation.stillUsed(destroy, used());
         }

@@ -101,13 +101,14 @@ public final class PassTimeHandler {
         return Math.max(away.toSeconds(), view.config().agentAwayMax().toSeconds());
     }
 
-    /** What was reserved or created on it is not given up unless an operator says so. */
+    /** Its reservations, volumes and cluster resources are not given up unless an operator says so. */
     private static void unreachableAge(View view, Result.Draft draft, AgentId id, Instant now) {
 
         view.decided()
                 .agent(id)
                 .filter(agent -> agent.standing() == Standing.UNREACHABLE
-                        && agent.converted().isEmpty())
+                        && agent.converted().isEmpty()
+                        && view.decided().clusterResources().heldOn(id).isEmpty())
                 .ifPresent(agent -> {
                     MarkAgentGoneHandler.markGone(view, draft, id, GoneCause.UNREACHABLE, now);
                     draft.effect(new Note("Agent '%s' (%s) has been unreachable since %s; marking it gone."

@@ -25,6 +25,18 @@ public final class DefinitionRules {
                 .map(message -> Refusal.of(Refusal.Kind.FORBIDDEN, message));
     }
 
+    /** Rejects a resource that the app, or a container of the pod, could never get. */
+    public static Optional<Refusal> resources(Requester caller, AppDefinition app, Optional<AppDefinition> stored) {
+        return app.tasks().stream()
+                .flatMap(task -> Admission.unknownResource(
+                        caller,
+                        task.spec(),
+                        stored.stream().flatMap(old -> old.tasks().stream()).map(AppDefinition::spec))
+                        .stream())
+                .findFirst()
+                .map(message -> Refusals.invalidObject("/resources", message));
+    }
+
     /** Rejects a Docker parameter with which the app, or a container of the pod, could not start. */
     public static Optional<Refusal> parameters(AppDefinition app) {
         var tasks = app.tasks();
