@@ -41,7 +41,10 @@ final class Capacity {
 
     private static Optional<String> lack(String name, @Nullable Value all, Resources used, Value wanted) {
         var taken = used.byName().get(name);
-        if (all == null && wanted instanceof Scalar && !Resources.BUILT_IN.contains(name)) {
+        if (all == null
+                && wanted instanceof Scalar
+                && !Resources.BUILT_IN.contains(name)
+                && !name.equals(Resources.GPUS)) {
             // A cluster resource, which the master counts. A resource that this agent lost changes its version.
             return Optional.empty();
         }

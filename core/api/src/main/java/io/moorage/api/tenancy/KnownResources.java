@@ -32,7 +32,7 @@ public record KnownResources(List<String> ofAgents, List<String> ofCluster) {
                                     .formatted(name))
                     : Optional.empty();
         }
-        if (Resources.BUILT_IN.contains(name) || ofAgents.contains(name)) {
+        if (Resources.BUILT_IN.contains(name) || name.equals(Resources.GPUS) || ofAgents.contains(name)) {
             return Optional.empty();
         }
         var known = Stream.concat(ofAgents.stream(), ofCluster.stream())

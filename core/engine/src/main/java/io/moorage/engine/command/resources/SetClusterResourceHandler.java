@@ -49,7 +49,7 @@ public final class SetClusterResourceHandler {
         if (!NAME.matcher(name).matches()) {
             return Optional.of("the name is invalid. Use up to 64 letters, digits, '_', '.' and '-'.");
         }
-        if (Resources.BUILT_IN.contains(name)) {
+        if (Resources.BUILT_IN.contains(name) || name.equals(Resources.GPUS)) {
             return Optional.of("it is a built-in resource of agents. Choose another name.");
         }
         if (total.thousandths() < 0 || total.thousandths() > TOTAL_MAX * 1000) {

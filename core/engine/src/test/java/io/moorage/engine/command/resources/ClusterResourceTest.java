@@ -283,6 +283,7 @@ class ClusterResourceTest {
         launch(scene.framework("a"), "t", 1);
 
         assertThat(refusal("cpus", Optional.of(1.0))).contains("built-in");
+        assertThat(refusal("gpus", Optional.of(1.0))).contains("built-in");
         assertThat(refusal("two words", Optional.of(1.0))).contains("name is invalid");
         assertThat(refusal("fpga", Optional.of(1.0))).contains("has a resource of that name");
         assertThat(refusal("many", Optional.of(2e9))).contains("Specify 0 to");
@@ -304,6 +305,7 @@ class ClusterResourceTest {
 
         var known = ResourceNames.known(scene.state());
         assertThat(known.problem("fpga", false)).isEmpty();
+        assertThat(known.problem("gpus", false)).isEmpty();
         assertThat(known.problem("fgpa", false).orElseThrow()).contains("exist: fpga, seats, tpu.");
         assertThat(known.problem(SEATS, true).orElseThrow()).contains("never revocable");
     }
