@@ -66,6 +66,13 @@
     <module>core/registry</module>
     <module>core/ui</module>
     <module>core/master</module>
+    <module>core/master-history</module>
+    <module>core/master-storage</module>
+    <module>core/master-certificates</module>
+    <module>core/master-mesos</module>
+    <module>core/master-integrations</module>
+    <module>core/master-monitoring</module>
+    <module>distribution/master-tests</module>
     <module>core/cli</module>
     <module>core/server</module>
     <module>core/replay</module>

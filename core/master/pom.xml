@@ -10,7 +10,7 @@
   </parent>
   <artifactId>moorage-master</artifactId>
   <name>Moorage :: Master</name>
-  <description>The edge of a master: its loop, agent links, plugins and HTTP.</description>
+  <description>The kernel of a master: its loop, HTTP, identity, agents and plugins.</description>
 
   <properties>
     <!-- Many of these tests wait for servers, and the last modules wait for them. -->
@@ -74,13 +74,6 @@
       <artifactId>moorage-grid</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- The page at "/", looked up on the class path; without it a list of links is served. -->
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-ui</artifactId>
-      <version>${project.version}</version>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
@@ -95,28 +88,12 @@
       <artifactId>vertx-http-proxy</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.nimbusds</groupId>
-      <artifactId>oauth2-oidc-sdk</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.shredzone.acme4j</groupId>
-      <artifactId>acme4j-client</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -23,6 +23,37 @@
       <artifactId>moorage-master</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The master's modules, which the kernel finds on the class path. -->
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-master-history</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-master-storage</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-master-certificates</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-master-mesos</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-master-integrations</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-master-monitoring</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-agent-daemon</artifactId>

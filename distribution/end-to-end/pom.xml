@@ -26,6 +26,13 @@
       <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-master-certificates</artifactId>
+      <version>${project.version}</version>
+      <classifier>fixtures</classifier>
+      <scope>test</scope>
+    </dependency>
     <!-- Not on the class path: the tests run their zips, and this only builds them first. -->
     <dependency>
       <groupId>io.moorage</groupId>

@@ -38,9 +38,12 @@ import java.util.Optional;
  *   DATA/usage/            the usage history
  * </pre>
  */
-final class DataDirectory implements AutoCloseable {
+public final class DataDirectory implements AutoCloseable {
     /** The subdirectory that exists while a backup is being restored. */
-    static final String RESTORING = "restoring";
+    public static final String RESTORING = "restoring";
+
+    /** The subdirectory with the keys of stored objects and of secret settings. */
+    public static final String STORE_KEYS = "store-keys";
 
     private final Path dir;
     private final FileChannel pid;
@@ -69,7 +72,7 @@ final class DataDirectory implements AutoCloseable {
         return hadRegistry;
     }
 
-    static DataDirectory open(Path dir) throws IOException {
+    public static DataDirectory open(Path dir) throws IOException {
         if (Files.exists(dir.resolve(RESTORING))) {
             throw new IOException(
                     "The restore into '%s' has not finished. If it was interrupted, empty the directory and restore again."
@@ -112,19 +115,19 @@ final class DataDirectory implements AutoCloseable {
         return new String(bytes.array(), 0, bytes.position(), StandardCharsets.US_ASCII).strip();
     }
 
-    Path registry() {
+    public Path registry() {
         return dir.resolve("registry");
     }
 
-    Path plugins() {
+    public Path plugins() {
         return dir.resolve("plugins");
     }
 
-    Path history() {
+    public Path history() {
         return dir.resolve("history");
     }
 
-    Path usage() {
+    public Path usage() {
         return dir.resolve("usage");
     }
 
@@ -181,16 +184,16 @@ final class DataDirectory implements AutoCloseable {
         return dir.resolve("node-providers-unpacked");
     }
 
-    Path stores() {
+    public Path stores() {
         return dir.resolve("stores");
     }
 
-    Path unpackedStore(String purpose) {
+    public Path unpackedStore(String purpose) {
         return dir.resolve("store-plugins").resolve(purpose);
     }
 
     /** Returns whether release 0.5 or an earlier one has loaded the plugin of a store. They unpacked each in its own directory. */
-    boolean hasEarlierStorePlugin(String name) {
+    public boolean hasEarlierStorePlugin(String name) {
         return Files.isDirectory(dir.resolve(name + "-unpacked"));
     }
 
@@ -214,13 +217,13 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** The first free port from there on, this master's until it gives it back or closes its data. */
-    synchronized HeldPort holdPort(int from, String whom) throws IOException {
+    public synchronized HeldPort holdPort(int from, String whom) throws IOException {
         var port = HeldPort.firstFrom(from, whom);
         ports.add(port);
         return port;
     }
 
-    synchronized void giveBack(HeldPort port) {
+    public synchronized void giveBack(HeldPort port) {
         ports.remove(port);
         port.close();
     }
@@ -232,7 +235,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** A port of 0 means no grid, or none yet. */
-    synchronized void writeGridPort(int grid) throws IOException {
+    public synchronized void writeGridPort(int grid) throws IOException {
         var temporary = dir.resolve("ports.json.tmp");
         Files.writeString(temporary, "{\"http\":%d,\"registry\":%d,\"grid\":%d}%n".formatted(http, registry, grid));
         Files.move(temporary, dir.resolve("ports.json"), StandardCopyOption.REPLACE_EXISTING);

@@ -11,7 +11,7 @@ import java.net.ServerSocket;
  * until then, and as long as this is open, the UDP port of the same number is bound, which the next master that looks finds
  * taken. The kernel gives it back when the process ends, however it ends.
  */
-record HeldPort(int number, DatagramSocket holder) implements AutoCloseable {
+public record HeldPort(int number, DatagramSocket holder) implements AutoCloseable {
     private static final int TRIES_MAX = 200;
     private static final int PORT_MAX = 65_535;
 

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * A file outside the registry with the cluster ID and the index of the last commit. It is written after the commit and
  * never synced, so it can be behind the log. If it is ahead, the log has lost changes.
  */
-final class LastCommit implements AutoCloseable {
+public final class LastCommit implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LastCommit.class);
     private static final Pattern CONTENT = Pattern.compile("([0-9a-f-]{36}) (\\d{1,18})( shared)? *\n");
     /** Every write replaces the whole content in place, so it needs no free space. */
@@ -42,7 +42,7 @@ final class LastCommit implements AutoCloseable {
         }
     }
 
-    synchronized long index() {
+    public synchronized long index() {
         return index;
     }
 

@@ -10,7 +10,6 @@ import io.moorage.engine.state.DecidedRole;
 import io.moorage.master.identity.Authentication;
 import io.moorage.master.loop.FirstReads;
 import io.moorage.master.peers.Peers;
-import io.moorage.master.usage.report.UsageReports;
 import io.moorage.protocol.Operation;
 import io.moorage.registry.PortAdmission;
 import io.moorage.registry.RaftRegistry;
@@ -32,7 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts and stops one master. {@link MasterFeatures} lists what it consists of. */
+/** Starts and stops one master. It consists of the {@link Kernel} and of each {@link MasterModule} on the class path. */
 public final class Master implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Master.class);
 
@@ -42,7 +41,7 @@ public final class Master implements AutoCloseable {
     private static final long CLOSE_SECONDS_MAX = 60;
 
     private final MasterResources resources;
-    final MasterFeatures features;
+    final Kernel kernel;
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final AtomicBoolean closing = new AtomicBoolean();
     private volatile List<Operation<?, ?>> operations = List.of();
@@ -103,28 +102,30 @@ public final class Master implements AutoCloseable {
                     config.http().port(),
                     config.http().names().isEmpty() ? ", using any hostname unless --http-names restricts them" : "");
         }
-        var master = new Master(config, MasterResources.open(config, trust, registryMaker));
-        master.run(config, log);
+        var modules = Modules.onClassPath();
+        var master = new Master(MasterResources.open(config, modules, trust, registryMaker), modules, log);
+        master.run(config);
         return master;
     }
 
-    private Master(MasterConfig config, MasterResources resources) {
+    private Master(MasterResources resources, Modules modules, ProcessLog log) {
         this.resources = resources;
         try {
-            features = new MasterFeatures(config, resources, this::fail);
+            kernel = new Kernel(resources, modules, log, this::fail);
+            modules.createAll(kernel);
         } catch (RuntimeException e) {
             resources.close();
             throw e;
         }
     }
 
-    private void run(MasterConfig config, ProcessLog log) throws IOException {
+    private void run(MasterConfig config) throws IOException {
         var replay = CompletableFuture.runAsync(this::replay, task -> new Thread(task, "registry-replay").start());
         try {
-            operations = features.listen(log);
+            operations = kernel.listen();
             resources.data().writePorts(port(), resources.registryPort());
             replay.join();
-            features.join();
+            kernel.join();
             LOG.info(
                     "Listening on {}://{}:{}, data in '{}'.",
                     resources.scheme(),
@@ -144,28 +145,29 @@ public final class Master implements AutoCloseable {
 
     private void replay() {
         try {
-            features.replay();
+            kernel.replay();
         } catch (IOException e) {
             throw new CompletionException(e);
         }
     }
 
-    public UsageReports usageReports() {
-        return features.usageReports();
+    /** Returns one of its modules, and throws if that is not on the class path. */
+    public <T extends MasterModule> T module(Class<T> type) {
+        return kernel.module(type);
     }
 
     /** Returns what needs credentials from the local owner, as far as this master knows. */
     public Authentication authentication() {
-        return features.authentication();
+        return kernel.authentication();
     }
 
     /** The masters of this cluster. */
     public Peers peers() {
-        return features.context.peers();
+        return kernel.context().peers();
     }
 
     FirstReads firstReads() {
-        return features.context.loop().firstReads();
+        return kernel.context().loop().firstReads();
     }
 
     /** Everything that the HTTP server serves, except the paths of plugins. */
@@ -175,19 +177,19 @@ public final class Master implements AutoCloseable {
 
     /** The port that HTTP listens on. */
     public int port() {
-        return features.port();
+        return kernel.port();
     }
 
     /** Completes when this master first leads and lacks nothing; fails if it ends before that. */
     public CompletableFuture<Void> ready() {
-        return features.ready();
+        return kernel.ready();
     }
 
     /** Gives roles these weights once this master is ready, unless somebody has set any: what operators decided since the first start stays. */
     public void weighFirst(Map<Role, Double> weights) {
         if (!weights.isEmpty()) {
             var unused = ready().thenRun(() -> {
-                var loop = features.context.loop();
+                var loop = kernel.context().loop();
                 var published = loop.published();
                 boolean decided = published.state().decided().roles().values().stream()
                         .anyMatch(role -> role.weight() != DecidedRole.WEIGHT);
@@ -218,7 +220,7 @@ public final class Master implements AutoCloseable {
         // Timers and handlers still run while the parts that they use are closed.
         resources.vertx().exceptionHandler(error -> LOG.debug("A handler failed during shutdown.", error));
         try {
-            features.close();
+            kernel.close();
         } finally {
             try {
                 resources.close();

@@ -2,45 +2,26 @@ package io.moorage.master;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.SchedulerFactory;
-import io.moorage.endpoints.MesosDuration;
 import io.moorage.engine.EngineConfig;
-import io.moorage.engine.Sorters.Sorter;
-import io.moorage.engine.state.Decided;
 import io.moorage.grid.RingBounds;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.master.agents.AgentLinkConfig;
-import io.moorage.master.backup.BackupConfig;
-import io.moorage.master.backup.SharedFlags;
-import io.moorage.master.history.Chronicle;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.membership.ListenAddress;
-import io.moorage.master.mesos.operator.OperatorStreams;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.allocator.ChosenAllocator;
 import io.moorage.master.plugins.runtime.PluginHostConfig;
 import io.moorage.master.providers.ProviderZips;
 import io.moorage.master.server.HttpConfig;
-import io.moorage.master.settings.PluginKeys;
-import io.moorage.master.settings.Setting;
 import io.moorage.master.settings.Settings;
-import io.moorage.master.storage.StorePlugins;
-import io.moorage.master.stores.StoreConfig;
-import io.moorage.master.stores.StoreLocations;
-import io.moorage.master.stores.StorePurpose;
-import io.moorage.master.zookeeper.ZooKeeperConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The settings of one master.
@@ -398,52 +379,6 @@ public record MasterConfig(
         return "MasterConfig[%s]".formatted(dataDir);
     }
 
-    /** Those of Mesos' flags of which it has something, by their names. */
-    SortedMap<String, String> mesosFlags(Settings cluster) {
-        var flags = new TreeMap<String, String>();
-        cluster.addTo(flags);
-        var links = cluster.agentLinks(limits.agentLinks());
-        var engine = cluster.engine(limits.engine(), links);
-        flags.put("agent_reregister_timeout", seconds(engine.agentReregisterTimeout()));
-        flags.put("agent_ping_timeout", seconds(links.pingInterval()));
-        flags.put("max_agent_ping_timeouts", String.valueOf(links.pingsMissedMax()));
-        var allocation = limits.engine().allocation();
-        flags.put("filter_gpu_resources", String.valueOf(allocation.filterGpuResources()));
-        flags.put("min_allocatable_resources", allocation.minAllocatable().toString());
-        flags.put("role_sorter", name(allocation.sorters().roles()));
-        flags.put("framework_sorter", name(allocation.sorters().frameworks()));
-        flags.put("offer_timeout", seconds(limits.engine().offerTimeout()));
-        flags.put("registry_max_agent_age", seconds(engine.unreachableAgentAge()));
-        flags.put("allocator", allocator.map(chosen -> chosen.id().value()).orElse("hierarchical"));
-        flags.put("max_completed_frameworks", String.valueOf(Decided.TORN_DOWN_MAX));
-        flags.put("max_completed_tasks_per_framework", String.valueOf(Chronicle.TASKS_MAX));
-        flags.put("max_unreachable_tasks_per_framework", String.valueOf(Chronicle.TASKS_MAX));
-        flags.put("max_operator_event_stream_subscribers", String.valueOf(OperatorStreams.STREAMS_MAX));
-        if (identity.secret().isPresent()) {
-            flags.put("certificate_ttl", seconds(cluster.certificateTtl()));
-        }
-        var authentication = cluster.authentication(identity);
-        flags.put("registry", "replicated_log");
-        flags.put("quorum", String.valueOf(group.map(MasterGroup::quorum).orElse(1)));
-        zooKeeper.ifPresent(config -> {
-            flags.put("zk", config.address().toString());
-            flags.put("zk_session_timeout", seconds(config.sessionTimeout()));
-        });
-        flags.put("work_dir", dataDir.toString());
-        flags.put("authenticate_http_readonly", String.valueOf(authentication.readonly()));
-        flags.put("authenticate_http_readwrite", String.valueOf(authentication.readwrite()));
-        flags.put("authenticate_http_frameworks", String.valueOf(authentication.frameworks()));
-        return flags;
-    }
-
-    private static String name(Sorter sorter) {
-        return sorter.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static String seconds(Duration time) {
-        return MesosDuration.format(time);
-    }
-
     ProviderZips providerZips(DataDirectory data) {
         var merged = new HashMap<>(plugins.settings());
         merged.merge(
@@ -452,48 +387,6 @@ public record MasterConfig(
                 (given, defaults) -> SettingChanges.overlay(defaults, given));
         var shipped = plugins.bundled().stream().map(directory -> directory.resolve("providers"));
         return new ProviderZips(data.nodeProviders(), shipped.toList(), data.unpackedProviders(), merged);
-    }
-
-    StorePlugins storePlugins(DataDirectory data) {
-        var shipped = plugins.bundled().stream()
-                .map(directory -> directory.resolve("stores"))
-                .toList();
-        var usedEarlier = Stream.of(StorePurpose.values())
-                .filter(purpose -> data.hasEarlierStorePlugin(purpose.earlierPlugin()))
-                .collect(Collectors.toSet());
-        return new StorePlugins(dataDir, data.stores(), shipped, data::unpackedStore, usedEarlier);
-    }
-
-    /** Returns {@link #settings}, with what {@code --set} says of the stores' plugins. */
-    Map<String, String> settingFlags(StorePlugins stores) {
-        var ofStores = new HashMap<>(plugins.settings());
-        ofStores.keySet().retainAll(stores.ids());
-        var flags = new HashMap<>(settings);
-        if (!ofStores.isEmpty()) {
-            flags.putIfAbsent(Setting.STORE_SETTINGS.name(), PluginKeys.format(ofStores));
-        }
-        return flags;
-    }
-
-    /** The flags name the stores in force, because a restore and a joining host need them before they have a registry. */
-    BackupConfig backups(StoreConfig stores) {
-        var flags = new HashMap<>(sharedFlags.values());
-        stores.archive().ifPresent(location -> flags.put(Setting.ARCHIVE.name(), location));
-        stores.backups().ifPresent(location -> flags.put(Setting.BACKUPS.name(), location));
-        stores.bundles().ifPresent(location -> flags.put(Setting.BUNDLES.name(), location));
-        stores.plugins().ifPresent(inForce -> {
-            var replaced = new HashMap<>(plugins.settings());
-            replaced.keySet().retainAll(inForce.keySet());
-            PluginKeys.flatten(replaced).keySet().forEach(name -> flags.remove("plugin." + name));
-            PluginKeys.flatten(inForce).forEach((name, value) -> flags.put("plugin." + name, value));
-        });
-        var own = StoreLocations.normalized(
-                dataDir.resolve(StorePlugins.DEFAULT_DIRECTORY).toString());
-        return new BackupConfig(
-                stores.backups().or(stores::archive).orElse(own),
-                flags,
-                sharedFlags.files(),
-                stores.backups().isEmpty());
     }
 
     PluginHostConfig pluginHost(DataDirectory data, Supplier<Settings> cluster) {

@@ -1,7 +1,6 @@
 package io.moorage.master;
 
 import io.moorage.engine.registry.Registry;
-import io.moorage.master.backup.BackupIndex;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.plugins.allocator.AllocatorZip;
 import io.moorage.master.rules.FlagFiles;
@@ -10,7 +9,6 @@ import io.moorage.master.server.AuditLog;
 import io.moorage.master.settings.Setting;
 import io.moorage.master.settings.Settings;
 import io.moorage.master.settings.StoredSettings;
-import io.moorage.master.storage.StorePlugins;
 import io.moorage.trust.Keyring;
 import io.moorage.trust.MasterTrust;
 import io.moorage.trust.NativeCrypto;
@@ -29,8 +27,9 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files, keys, registry and threads that a master opens before it creates its features. */
-record MasterResources(
+/** The files, keys, registry and threads that a master opens before it creates its kernel. */
+public record MasterResources(
+        MasterConfig config,
         DataDirectory data,
         Optional<MasterTrust> trust,
         Tokens tokens,
@@ -40,7 +39,6 @@ record MasterResources(
         StoredSettings settings,
         Optional<AllocatorZip> allocator,
         ExternalStores secretStores,
-        StorePlugins stores,
         RecoveryKey recoveryKey,
         Registry registry,
         LastCommit lastCommit,
@@ -50,21 +48,21 @@ record MasterResources(
     private static final Logger LOG = LoggerFactory.getLogger(Master.class);
     private static final long CLOSE_SECONDS = 5;
 
-    static MasterResources open(MasterConfig config, Optional<MasterTrust> trust, Master.RegistryMaker registryMaker)
+    static MasterResources open(
+            MasterConfig given, Modules modules, Optional<MasterTrust> trust, Master.RegistryMaker registryMaker)
             throws IOException {
-        var data = DataDirectory.open(config.dataDir());
-        NativeCrypto.useSpareDirectory(config.dataDir());
+        var data = DataDirectory.open(given.dataDir());
+        NativeCrypto.useSpareDirectory(given.dataDir());
         var stores = new ExternalStores();
         var vertx = Vertx.vertx(new VertxOptions()
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
         try {
-            var allocator = allocator(config, data);
-            var keys = data.keyring(config.identity().secret());
-            var objectStores = config.storePlugins(data);
-            var flags = config.settingFlags(objectStores);
-            // Before the flags are recorded, so that an invalid location does not count as an edit.
-            objectStores.load(new Settings(flags).stores());
+            var allocator = allocator(given, data);
+            var keys = data.keyring(given.identity().secret());
+            // Before the flags are recorded, so that an invalid value does not count as an edit.
+            var config = modules.configure(given, data);
+            var flags = config.settings();
             // A backup names the stores of the former cluster, which a restore may have replaced by copies.
             var afterRestore = Setting.OF_STORES.stream()
                     .map(Setting::name)
@@ -75,7 +73,7 @@ record MasterResources(
             stores.load(data.secretStores(), config.plugins().settings());
 
             var recoveryKey = RecoveryKey.of(data.secret(config.identity().secret()));
-            var storeKeys = Keyring.ofStore(recoveryKey, config.dataDir().resolve(BackupIndex.STORE_KEYS));
+            var storeKeys = Keyring.ofStore(recoveryKey, config.dataDir().resolve(DataDirectory.STORE_KEYS));
             var tokens = new Tokens(
                     data.secret(config.identity().secret()),
                     Optional.of(storeKeys).filter(any -> trust.isEmpty()));
@@ -84,12 +82,13 @@ record MasterResources(
                     : data.holdPort(config.registryPort(), "registry").number();
             var lastCommit = new LastCommit(data.lastCommit());
             if (config.group().isEmpty()) {
-                DataRestore.holdIfOutdated(data.registry(), lastCommit, Instant.now());
+                RegistryRestore.holdIfOutdated(data.registry(), lastCommit, Instant.now());
             }
             var registry = registryMaker.make(data.registry(), registryPort);
             var audit =
                     new AuditLog(vertx, data.audit(), data.auditOfTasks(), data.auditOfAnonymous(), Clock.systemUTC());
             return new MasterResources(
+                    config,
                     data,
                     trust,
                     tokens,
@@ -99,7 +98,6 @@ record MasterResources(
                     new StoredSettings(flags, ruleFlags, storeKeys),
                     allocator,
                     stores,
-                    objectStores,
                     recoveryKey,
                     registry,
                     lastCommit,
@@ -131,7 +129,6 @@ record MasterResources(
 
     void close() {
         secretStores.close();
-        stores.close();
         registry.close();
         lastCommit.close();
         try {

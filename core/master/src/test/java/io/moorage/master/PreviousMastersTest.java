@@ -100,7 +100,7 @@ class PreviousMastersTest implements SchedulerFactory {
     private void addOtherMaster(RunningMaster running) {
         other = Capabilities.MASTER;
         assertThat(awaitSetting()).isFalse();
-        running.master.features.plugins.host().readOtherMastersFrom(() -> List.of(other));
+        running.master.kernel.plugins().host().readOtherMastersFrom(() -> List.of(other));
     }
 
     private boolean settingWith(Set<String> capabilities) {

@@ -29,7 +29,18 @@ class BundledNamesTest {
             Pattern.compile("/io/moorage/cli/(migration|workload/(compose|convert|importers|local))/");
 
     @ParameterizedTest
-    @ValueSource(strings = {"core/master", "core/engine", "core/cli"})
+    @ValueSource(
+            strings = {
+                "core/master",
+                "core/master-history",
+                "core/master-storage",
+                "core/master-certificates",
+                "core/master-mesos",
+                "core/master-integrations",
+                "core/master-monitoring",
+                "core/engine",
+                "core/cli"
+            })
     void shouldNameNoBundledFrameworkKindOrRoute(String module) throws IOException {
         var found = new ArrayList<String>();
         try (var files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {

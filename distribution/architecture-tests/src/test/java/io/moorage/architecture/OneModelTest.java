@@ -54,7 +54,18 @@ class OneModelTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"frameworks/marathon-like", "core/discovery", "core/master"})
+    @ValueSource(
+            strings = {
+                "frameworks/marathon-like",
+                "core/discovery",
+                "core/master",
+                "core/master-history",
+                "core/master-storage",
+                "core/master-certificates",
+                "core/master-mesos",
+                "core/master-integrations",
+                "core/master-monitoring"
+            })
     void shouldKnowTheLabelsOfMarathonLbOnlyInTheirReaderAndWriter(String module) throws IOException {
         assertThat(find(module, LABEL, Pattern.compile("ProxyLabel(Reader|Writer)")))
                 .as("Add a field to Exposure or Routing, and let ProxyLabelReader set it.")

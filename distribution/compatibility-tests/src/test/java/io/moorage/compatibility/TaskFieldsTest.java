@@ -92,7 +92,7 @@ class TaskFieldsTest {
         var kept = CompletedTasks.kept(full);
 
         assertThat(names(field -> !value(kept, field).equals(value(EMPTY, field))))
-                .as("Fields that TaskStory keeps. Drop or shorten a field that can be large.")
+                .as("Fields that RecordedTask keeps. Drop or shorten a field that can be large.")
                 .containsExactlyInAnyOrder(
                         "taskId",
                         "name",

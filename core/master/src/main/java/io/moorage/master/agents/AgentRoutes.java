@@ -14,17 +14,13 @@ import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.Sight;
-import io.moorage.engine.state.VisibleStateApplier;
 import io.moorage.link.volume.NamedVolume;
-import io.moorage.master.lists.AgentRow;
-import io.moorage.master.lists.Viewer;
 import io.moorage.master.maintenance.MaintenanceRoutes;
 import io.moorage.master.reclaim.Lending;
 import io.moorage.master.reclaim.ReclaimStatus;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
-import io.moorage.master.server.HttpException;
 import io.moorage.master.server.Routes;
 import io.moorage.master.state.AgentPluginsJson;
 import io.moorage.master.state.DiskJson;
@@ -41,13 +37,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The agents, and what operators decide of them. */
-final class AgentRoutes implements Feature {
+public final class AgentRoutes implements Feature {
     private static final Duration DRAIN_DEADLINE = Duration.ofMinutes(5);
 
     @Override
     public void mount(Routes routes) {
         routes.handle(AgentApi.LIST_AGENTS, AgentRoutes::list);
-        routes.handle(AgentApi.GET_AGENT, AgentRoutes::one);
         routes.command(AgentApi.DRAIN_AGENT, AgentRoutes::drain);
         routes.command(AgentApi.DEACTIVATE_AGENT, (call, ticket) -> new Command.DeactivateAgent(ticket, id(call)));
         routes.command(AgentApi.REACTIVATE_AGENT, (call, ticket) -> new Command.ReactivateAgent(ticket, id(call)));
@@ -104,27 +99,8 @@ final class AgentRoutes implements Feature {
         Answers.json(call.context(), 200, new JsonObject().put("agents", agents).put("renting", renting));
     }
 
-    private static void one(Call<?, ?> call) {
-        var state = call.published().state();
-        var id = id(call);
-        var agent = state.decided()
-                .agent(id)
-                .orElseThrow(() -> new HttpException(
-                        404, "Agent '%s' not found. Run 'moor agents' to list agents.".formatted(id.value())));
-        Answers.json(call.context(), 200, details(state, agent, call.sight()));
-    }
-
-    /** Filters only this agent, because filtering the whole state for a tenant visits every task. */
-    private static JsonObject details(ClusterState state, AdmittedAgent agent, Sight sight) {
-        var live = state.live().agent(agent).map(known -> VisibleStateApplier.apply(state, known, sight));
-        var row = new AgentRow(new Viewer(state, sight), agent);
-        return json(state, agent, live, sight.maintenance())
-                .mergeIn(new JsonObject(row.toJson().toString()))
-                .put("executors", live.map(StateJson::executors).orElseGet(JsonArray::new))
-                .put("tasksWithVolumes", live.map(DrainJson::tasksWithVolumes).orElseGet(JsonArray::new));
-    }
-
-    private static JsonObject json(
+    /** Returns an agent as the list shows it. */
+    public static JsonObject json(
             ClusterState state, AdmittedAgent agent, Optional<LiveAgent> live, boolean withMaintenance) {
         var json = new JsonObject()
                 .put("id", agent.id().value())

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** How far the draining of an agent is, and whom it waits for. */
-final class DrainJson {
+public final class DrainJson {
     private DrainJson() {}
 
     static JsonObject of(DrainInfo drain, Optional<LiveAgent> agent, long namedVolumes) {
@@ -31,7 +31,7 @@ final class DrainJson {
     }
 
     /** Lists the tasks that a drain stops but cannot move, because they use a persistent volume on the agent. */
-    static JsonArray tasksWithVolumes(LiveAgent agent) {
+    public static JsonArray tasksWithVolumes(LiveAgent agent) {
         return new JsonArray(agent.tasks().values().stream()
                 .filter(task -> !task.latest().terminal() && agent.usesVolume(task))
                 .map(task -> task.key().taskId().value())

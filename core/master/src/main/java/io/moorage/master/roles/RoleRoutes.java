@@ -93,7 +93,7 @@ public final class RoleRoutes implements Feature {
                                 .toList()))));
     }
 
-    static Map<String, Double> amounts(Resources scalars) {
+    public static Map<String, Double> amounts(Resources scalars) {
         var amounts = new TreeMap<String, Double>();
         scalars.byName().keySet().forEach(name -> amounts.put(name, scalars.units(name)));
         return amounts;

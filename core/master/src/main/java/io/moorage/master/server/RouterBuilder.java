@@ -42,10 +42,12 @@ public final class RouterBuilder {
             500,
             RouterBuilder::failed);
 
-    /** Mounts the features. Vert.x tries paths in order, so the feature with the most requests should come first. */
+    /** Mounts the features. Vert.x tries paths in order, so the busy ones come first. */
     public RouterBuilder(MasterContext master, Standby standby, List<Feature> features) {
         routes = new Routes(master);
-        features.forEach(feature -> feature.mount(routes));
+        features.stream()
+                .sorted(Comparator.comparing(feature -> !feature.isBusy()))
+                .forEach(feature -> feature.mount(routes));
         pipeline =
                 new RequestPipeline(master, standby, routes.stateCopy, new ReadBarrier(master.loop(), Answers::later));
         router = Router.router(master.vertx());

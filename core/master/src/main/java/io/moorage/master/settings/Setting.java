@@ -2,9 +2,6 @@ package io.moorage.master.settings;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
-import io.moorage.master.acme.DnsAddress;
-import io.moorage.master.acme.TsigKey;
-import io.moorage.master.backup.BackupSchedule;
 import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.outbound.OperatorWebhook;
 import io.moorage.master.tokens.TokenIssuer;
@@ -25,12 +22,14 @@ import java.util.stream.Collectors;
  * @param defaultText a valid value, or else words for the absence of one, such as "no limit"
  */
 public record Setting<T>(String name, SettingType<T> type, String defaultText, String help) {
-    static final Setting<Duration> BACKUP_INTERVAL =
+    public static final int BACKUPS_KEPT_MAX = 1_000;
+
+    public static final Setting<Duration> BACKUP_INTERVAL =
             new Setting<>("backup-interval", SettingType.time(Duration.ofDays(365)), "1h", "time between backups");
 
-    static final Setting<Integer> BACKUP_KEEP = new Setting<>(
+    public static final Setting<Integer> BACKUP_KEEP = new Setting<>(
             "backup-keep",
-            SettingType.number("N", 1, BackupSchedule.KEEP_MAX),
+            SettingType.number("N", 1, BACKUPS_KEPT_MAX),
             "72",
             "number of backups to keep; only a new backup displaces an old one");
 
@@ -40,59 +39,59 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             "none",
             "where browsers and git servers reach the masters, for webhooks and links to the console");
 
-    static final Setting<OperatorWebhook> ALERT_WEBHOOK = new Setting<>(
+    public static final Setting<OperatorWebhook> ALERT_WEBHOOK = new Setting<>(
             "alert-webhook",
             SettingType.WEBHOOK,
             "none",
             "post cluster problems to this URL when they start and end; file:///PATH keeps it out of the process list");
 
-    static final Setting<Duration> ALERT_AFTER = new Setting<>(
+    public static final Setting<Duration> ALERT_AFTER = new Setting<>(
             "alert-after",
             SettingType.time(Duration.ofHours(1)),
             "30s",
             "how long a critical problem lasts before it is sent, and the time between messages and retries. "
                     + "A warning waits 4 times as long, and an end twice as long, or longer after flapping or a failover");
 
-    static final Setting<URI> ACME_DIRECTORY = new Setting<>(
+    public static final Setting<URI> ACME_DIRECTORY = new Setting<>(
             "acme-directory",
             SettingType.HTTPS_URL,
             "none",
             "order the certificates of routes from this ACME service, and accept its terms");
 
-    static final Setting<String> ACME_EMAIL =
+    public static final Setting<String> ACME_EMAIL =
             new Setting<>("acme-email", SettingType.EMAIL, "none", "contact address for the ACME account");
 
-    static final Setting<List<X509Certificate>> ACME_CA = new Setting<>(
+    public static final Setting<List<X509Certificate>> ACME_CA = new Setting<>(
             "acme-ca",
             SettingType.CERTIFICATES,
             "those of the host",
             "PEM certificates to trust for connections to the ACME service");
 
-    static final Setting<List<String>> ACME_WILDCARDS = new Setting<>(
+    public static final Setting<List<String>> ACME_WILDCARDS = new Setting<>(
             "acme-wildcards",
             SettingType.WILDCARDS,
             "none",
             "order these wildcard certificates by DNS challenge, for all routes that they cover");
 
-    static final Setting<String> ACME_DNS_COMMAND = new Setting<>(
+    public static final Setting<String> ACME_DNS_COMMAND = new Setting<>(
             "acme-dns-command",
             SettingType.PROGRAM,
             "none",
             "the leader runs this with 'present NAME VALUE' and 'cleanup NAME VALUE' for a challenge's TXT record");
 
-    static final Setting<DnsAddress> ACME_DNS_SERVER = new Setting<>(
+    public static final Setting<DnsAddress> ACME_DNS_SERVER = new Setting<>(
             "acme-dns-server", SettingType.DNS_SERVER, "none", "send the TXT records to this server by RFC 2136");
 
-    static final Setting<TsigKey> ACME_DNS_KEY =
+    public static final Setting<TsigKey> ACME_DNS_KEY =
             new Setting<>("acme-dns-key", SettingType.TSIG_KEY, "none", "the TSIG key for that server");
 
-    static final Setting<DnsAddress> ACME_DNS_RESOLVER = new Setting<>(
+    public static final Setting<DnsAddress> ACME_DNS_RESOLVER = new Setting<>(
             "acme-dns-resolver",
             SettingType.DNS_SERVER,
             "those of the host",
             "finds a challenge's CNAME, zone and name servers; it must see the same zones as the ACME service");
 
-    static final Setting<Duration> ACME_DNS_WAIT = new Setting<>(
+    public static final Setting<Duration> ACME_DNS_WAIT = new Setting<>(
             "acme-dns-wait",
             SettingType.time(Duration.ofHours(1)),
             "10m",
@@ -110,46 +109,46 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
     static final Setting<List<Role>> ROLES = new Setting<>(
             "roles", SettingType.ROLES, "any role", "roles that Mesos API frameworks may use in addition to *");
 
-    static final Setting<Integer> HISTORY_DAYS = new Setting<>(
+    public static final Setting<Integer> HISTORY_DAYS = new Setting<>(
             "history-days",
             SettingType.number("DAYS", 0, 3_650),
             "30",
             "how long finished tasks stay in the history and the archive; 0 keeps none");
 
-    static final Setting<Long> HISTORY_MAX = new Setting<>(
+    public static final Setting<Long> HISTORY_MAX = new Setting<>(
             "history-max",
             SettingType.LARGE_SIZE,
             "2GB",
             "size of the task history, beyond which the top-level role with the most tasks loses its oldest");
 
-    static final Setting<Long> ARCHIVE_QUOTA = new Setting<>(
+    public static final Setting<Long> ARCHIVE_QUOTA = new Setting<>(
             "archive-quota",
             SettingType.LARGE_SIZE,
             "no limit",
             "size of one top-level role's files in the archive, beyond which it loses its oldest tasks");
 
-    static final Setting<Long> BUNDLE_MAX =
+    public static final Setting<Long> BUNDLE_MAX =
             new Setting<>("bundle-max", SettingType.SIZE, "1GB", "size of one uploaded directory");
 
-    static final Setting<Long> BUNDLE_QUOTA = new Setting<>(
+    public static final Setting<Long> BUNDLE_QUOTA = new Setting<>(
             "bundle-quota",
             SettingType.SIZE,
             "50GB",
             "size of all uploaded directories and stored images of one tenant");
 
-    static final Setting<Long> SNAPSHOT_QUOTA = new Setting<>(
+    public static final Setting<Long> SNAPSHOT_QUOTA = new Setting<>(
             "snapshot-quota",
             SettingType.LARGE_SIZE,
             "enough for full copies",
             "size of one top-level role's snapshots, beyond which new ones fail");
 
-    static final Setting<Integer> SNAPSHOT_VERIFY_HOURS = new Setting<>(
+    public static final Setting<Integer> SNAPSHOT_VERIFY_HOURS = new Setting<>(
             "snapshot-verify-hours",
             SettingType.number("HOURS", 1, Integer.MAX_VALUE),
             "168",
             "how often the leader reads all of a volume's snapshots to find damage");
 
-    static final Setting<Long> CHECKPOINT_QUOTA = new Setting<>(
+    public static final Setting<Long> CHECKPOINT_QUOTA = new Setting<>(
             "checkpoint-quota",
             SettingType.SIZE,
             "100GB",
@@ -169,7 +168,7 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             SettingType.PLUGIN_SETTINGS,
             "those of --set",
             "the settings of the stores' plugins, such as credentials: one PLUGIN.KEY=VALUE per line");
-    static final Setting<Duration> ARCHIVE_WAIT = new Setting<>(
+    public static final Setting<Duration> ARCHIVE_WAIT = new Setting<>(
             "archive-wait", SettingType.SECONDS, "600", "how long the return of a machine waits for its uploads");
     static final Setting<Boolean> AUTHENTICATE = new Setting<>(
             "authenticate",

@@ -2,8 +2,6 @@ package io.moorage.master.settings;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
-import io.moorage.master.acme.DnsAddress;
-import io.moorage.master.acme.TsigKey;
 import io.moorage.master.identity.OidcConfig;
 import io.moorage.master.outbound.OperatorWebhook;
 import io.moorage.trust.Pem;

@@ -3,26 +3,13 @@ package io.moorage.master.settings;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.engine.EngineConfig;
-import io.moorage.master.acme.AcmeConfig;
-import io.moorage.master.acme.DnsChallenge;
-import io.moorage.master.acme.DnsCommand;
-import io.moorage.master.acme.DnsLookup;
-import io.moorage.master.acme.DnsPublisher;
-import io.moorage.master.acme.DnsUpdate;
 import io.moorage.master.agents.AgentLinkConfig;
-import io.moorage.master.alerts.AlertConfig;
-import io.moorage.master.backup.BackupSchedule;
-import io.moorage.master.bundles.BundleConfig;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Authentication;
 import io.moorage.master.identity.GroupMapping;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.OidcConfig;
 import io.moorage.master.outbound.AllowedDestination;
-import io.moorage.master.snapshots.SnapshotConfig;
-import io.moorage.master.stores.StoreConfig;
-import io.moorage.master.stores.StoreLocations;
-import io.moorage.master.taskhistory.HistoryConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -97,23 +84,9 @@ public final class Settings {
         return found;
     }
 
-    public StoreConfig stores() {
-        return new StoreConfig(
-                find(Setting.ARCHIVE).map(StoreLocations::normalized),
-                find(Setting.BACKUPS).map(StoreLocations::normalized),
-                find(Setting.BUNDLES).map(StoreLocations::normalized),
-                unreadable.contains(Setting.STORE_SETTINGS.name())
-                        ? Optional.empty()
-                        : Optional.of(find(Setting.STORE_SETTINGS).orElse(Map.of())));
-    }
-
     /** Returns whether logs and outputs are archived, which needs the history. */
     public boolean archivesLogs() {
         return isSet(Setting.ARCHIVE) || get(Setting.HISTORY_DAYS) > 0;
-    }
-
-    public Duration archiveWait() {
-        return get(Setting.ARCHIVE_WAIT);
     }
 
     /** Returns what needs credentials from the local owner, in addition to what the master's own configuration demands. */
@@ -193,42 +166,15 @@ public final class Settings {
                 defaults.fairShareAfter());
     }
 
-    public BackupSchedule backups() {
-        return new BackupSchedule(get(Setting.BACKUP_INTERVAL), get(Setting.BACKUP_KEEP));
-    }
-
     /** Returns the URL without a final slash. */
     public Optional<String> publicUrl() {
         return find(Setting.PUBLIC_URL).map(url -> url.toString().replaceFirst("/+$", ""));
     }
 
-    public Optional<AlertConfig> alerts() {
-        return find(Setting.ALERT_WEBHOOK).map(webhook -> new AlertConfig(webhook, get(Setting.ALERT_AFTER)));
-    }
-
-    public Optional<AcmeConfig> acme() {
-        return find(Setting.ACME_DIRECTORY)
-                .map(url -> new AcmeConfig(
-                        url,
-                        find(Setting.ACME_EMAIL),
-                        find(Setting.ACME_CA).orElse(List.of()),
-                        wildcards(),
-                        dnsChallenge()));
-    }
-
-    private List<String> wildcards() {
+    public List<String> wildcards() {
         return find(Setting.ACME_WILDCARDS).orElse(List.of()).stream()
                 .distinct()
                 .toList();
-    }
-
-    private Optional<DnsChallenge> dnsChallenge() {
-        return find(Setting.ACME_DNS_COMMAND)
-                .<DnsPublisher>map(program -> new DnsCommand(program, DnsCommand.TIMEOUT))
-                .or(() -> find(Setting.ACME_DNS_SERVER)
-                        .flatMap(server -> find(Setting.ACME_DNS_KEY).map(key -> new DnsUpdate(server, key))))
-                .map(publisher -> new DnsChallenge(
-                        publisher, new DnsLookup(find(Setting.ACME_DNS_RESOLVER)), get(Setting.ACME_DNS_WAIT)));
     }
 
     public boolean renewsExpired() {
@@ -240,32 +186,23 @@ public final class Settings {
         return acls.onlyIn(roles()).submittingRoot(get(Setting.ROOT_SUBMISSIONS));
     }
 
-    /** While logs are {@code archived}, the history lasts at least a day. */
-    public HistoryConfig history(boolean archived) {
-        return new HistoryConfig(
-                Duration.ofDays(Math.max(archived ? 1 : 0, get(Setting.HISTORY_DAYS))),
-                get(Setting.HISTORY_MAX),
-                find(Setting.ARCHIVE_QUOTA));
-    }
-
-    public BundleConfig bundles() {
-        return new BundleConfig(get(Setting.BUNDLE_MAX), get(Setting.BUNDLE_QUOTA));
-    }
-
-    public SnapshotConfig snapshots() {
-        return new SnapshotConfig(find(Setting.SNAPSHOT_QUOTA), Duration.ofHours(get(Setting.SNAPSHOT_VERIFY_HOURS)));
-    }
-
-    public long checkpointQuotaBytes() {
-        return get(Setting.CHECKPOINT_QUOTA);
-    }
-
     /** Adds the settings that Mesos' {@code /flags} shows. */
     public void addTo(Map<String, String> mesosFlags) {
         mesosFlags.put("root_submissions", String.valueOf(get(Setting.ROOT_SUBMISSIONS)));
         if (!roles().isEmpty()) {
             mesosFlags.put("roles", roles().stream().map(Role::value).sorted().collect(Collectors.joining(",")));
         }
+    }
+
+    /** Returns whether this master cannot decrypt the stored value. */
+    public boolean isUnreadable(Setting<?> setting) {
+        return unreadable.contains(setting.name());
+    }
+
+    boolean differ(Settings other, List<Setting<?>> among) {
+        return among.stream()
+                .anyMatch(setting ->
+                        !text(setting).equals(other.text(setting)) || isUnreadable(setting) != other.isUnreadable(setting));
     }
 
     Optional<String> text(Setting<?> setting) {
@@ -281,12 +218,12 @@ public final class Settings {
     }
 
     /** For a setting whose default is no value. */
-    private <T> Optional<T> find(Setting<T> setting) {
+    public <T> Optional<T> find(Setting<T> setting) {
         return isSet(setting) ? Optional.of(get(setting)) : Optional.empty();
     }
 
     @SuppressWarnings("unchecked") // Each entry comes from the type of its setting.
-    private <T> T get(Setting<T> setting) {
+    public <T> T get(Setting<T> setting) {
         return (T) parsed.computeIfAbsent(
                         setting.name(),
                         name -> setting.type().parse(text(setting).orElse(setting.defaultText())))

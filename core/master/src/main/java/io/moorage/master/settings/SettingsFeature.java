@@ -12,7 +12,6 @@ import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
-import io.moorage.master.stores.StoreConfig;
 import io.moorage.protocol.api.SettingsApi;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -37,16 +36,16 @@ public final class SettingsFeature implements Feature {
     private final MasterContext master;
     private final StoredSettings stored;
     private final boolean hasClusterSecret;
-    private final StoreChange stores;
+    private final ChangeCheck changeCheck;
     private final Supplier<List<Set<String>>> otherMasters;
 
     /** Only the loop uses this. */
     private long term = -1;
 
-    /** Checks a change of the stores before it is made. */
-    public interface StoreChange {
+    /** Checks a change of the settings before it is made. */
+    public interface ChangeCheck {
         /** Returns what the operator must know or do. Throws for a change that could lose objects. Blocks. */
-        List<String> check(StoreConfig before, StoreConfig after) throws IOException;
+        List<String> check(Settings before, Settings after) throws IOException;
     }
 
     /** @param otherMasters their capabilities */
@@ -54,12 +53,12 @@ public final class SettingsFeature implements Feature {
             MasterContext master,
             StoredSettings stored,
             boolean hasClusterSecret,
-            StoreChange stores,
+            ChangeCheck changeCheck,
             Supplier<List<Set<String>>> otherMasters) {
         this.master = master;
         this.stored = stored;
         this.hasClusterSecret = hasClusterSecret;
-        this.stores = stores;
+        this.changeCheck = changeCheck;
         this.otherMasters = otherMasters;
         master.vertx().setPeriodic(RETRY_MILLIS, timer -> maintain());
     }
@@ -142,9 +141,9 @@ public final class SettingsFeature implements Feature {
         AuditLog.asked(call.context(), JsonObject.of("settings", changed));
         // The check of the stores holds only for the version that it has seen.
         var version =
-                Optional.of(rules.version()).filter(any -> !before.stores().equals(after.stores()));
+                Optional.of(rules.version()).filter(any -> before.differ(after, Setting.OF_STORES));
         master.vertx()
-                .executeBlocking(() -> stores.check(before.stores(), after.stores()), false)
+                .executeBlocking(() -> changeCheck.check(before, after), false)
                 .onSuccess(ofStores -> call.submit(
                         ticket -> new Command.ChangeRules(ticket, entries, Optional.empty(), version),
                         new SettingsApi.ChangedSettings(
@@ -171,7 +170,7 @@ public final class SettingsFeature implements Feature {
         }
         if (changed.contains(Setting.ACME_WILDCARDS.name())
                 && after.text(Setting.ACME_WILDCARDS).isPresent()
-                && after.acme().isEmpty()) {
+                && after.text(Setting.ACME_DIRECTORY).isEmpty()) {
             notes.add("The wildcards are ordered once 'acme-directory' is set.");
         }
         return notes;

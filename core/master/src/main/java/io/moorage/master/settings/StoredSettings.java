@@ -80,7 +80,7 @@ public final class StoredSettings {
         }
         if (setting.equals(Setting.HISTORY_DAYS)
                 && in(rules).archivesLogs()
-                && in(rules).history(false).ageMax().isZero()) {
+                && in(rules).get(Setting.HISTORY_DAYS) == 0) {
             return Optional.of("The history lasts one day despite 'history-days', because the archive needs it.");
         }
         return flag(setting)

@@ -1,6 +1,6 @@
 package io.moorage.server.master;
 
-import io.moorage.master.backup.SharedFlags;
+import io.moorage.master.SharedFlags;
 import io.moorage.master.settings.Setting;
 import io.moorage.master.stores.StoreLocations;
 import io.moorage.server.options.ConfigFile;

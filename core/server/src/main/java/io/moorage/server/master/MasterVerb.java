@@ -8,9 +8,9 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.ZooKeeperLookup;
 import io.moorage.engine.state.DecidedRole;
 import io.moorage.master.MasterConfig;
+import io.moorage.master.ZooKeeperConfig;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.server.HttpConfig.Shown;
-import io.moorage.master.zookeeper.ZooKeeperConfig;
 import io.moorage.server.discovery.DnsOption;
 import io.moorage.server.mesos.MesosArguments;
 import io.moorage.server.options.DomainOption;
@@ -26,10 +26,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine;
 
 @Command(
         name = "master",

@@ -7,6 +7,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.master.Master;
 import io.moorage.master.MasterConfig;
+import io.moorage.master.history.module.HistoryModule;
 import io.moorage.trust.Certificates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ public record RunningMaster(Master master, MasterAddress address) {
     public static RunningMaster start(Surroundings surroundings, MasterFlags flags, Setup setup, ProcessLog log) {
         try {
             var master = Master.start(setup.apply(flags.config()), log);
-            flags.prices().ifPresent(master.usageReports()::setPrices);
+            flags.prices().ifPresent(master.module(HistoryModule.class).usageReports()::setPrices);
             boolean secure = flags.identity().secret().isPresent();
             if (secure) {
                 var authority = flags.config().dataDir().resolve("authority.pem");

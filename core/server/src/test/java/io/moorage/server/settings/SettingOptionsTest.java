@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.cli.client.FailedException;
 import io.moorage.engine.EngineConfig;
+import io.moorage.master.acme.AcmeConfig;
 import io.moorage.master.agents.AgentLinkConfig;
+import io.moorage.master.alerts.AlertConfig;
 import io.moorage.master.settings.Settings;
 import io.moorage.master.taskhistory.HistoryConfig;
 import io.moorage.server.options.ConfigFile;
@@ -31,12 +33,12 @@ class SettingOptionsTest {
 
         assertThat(values()).isEmpty();
         assertThat(settings.renewsExpired()).isTrue();
-        assertThat(settings.history(true)).isEqualTo(HistoryConfig.DEFAULT);
+        assertThat(HistoryConfig.of(settings, true)).isEqualTo(HistoryConfig.DEFAULT);
         assertThat(settings.archivesLogs()).isTrue();
         assertThat(settings.allowsTls12()).isFalse();
         assertThat(settings.trusted()).isEmpty();
-        assertThat(settings.acme()).isEmpty();
-        assertThat(settings.alerts()).isEmpty();
+        assertThat(AcmeConfig.of(settings)).isEmpty();
+        assertThat(AlertConfig.of(settings)).isEmpty();
     }
 
     @ParameterizedTest
@@ -78,8 +80,8 @@ class SettingOptionsTest {
         var settings = new Settings(values(
                 "--alert-webhook=file://" + url, "--acme-directory=https://ca.test/dir", "--acme-ca=" + authorities));
 
-        assertThat(settings.acme().orElseThrow().authorities()).hasSize(2);
-        assertThat(settings.alerts().orElseThrow().toString())
+        assertThat(AcmeConfig.of(settings).orElseThrow().authorities()).hasSize(2);
+        assertThat(AlertConfig.of(settings).orElseThrow().toString())
                 .contains("example.org")
                 .doesNotContain("k4711");
         assertThat(values("--alert-webhook=" + url)).containsValue("https://example.org/k4711");

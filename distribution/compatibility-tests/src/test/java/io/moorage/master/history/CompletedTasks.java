@@ -12,7 +12,7 @@ public final class CompletedTasks {
 
     public static TaskInfo kept(TaskInfo task) {
         var key = new TaskKey(new FrameworkId("f"), task.taskId());
-        return TaskStory.of(key, task, Role.DEFAULT, task.agentId(), TaskState.TASK_FINISHED)
+        return RecordedTask.of(key, task, Role.DEFAULT, task.agentId(), TaskState.TASK_FINISHED)
                 .over()
                 .info();
     }

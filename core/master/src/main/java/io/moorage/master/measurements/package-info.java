@@ -1,0 +1,5 @@
+/** The latest usage that agents have measured. */
+@NullMarked
+package io.moorage.master.measurements;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-package io.moorage.master.zookeeper;
-
-import io.moorage.zookeeper.ZooKeeperAddress;
-import java.time.Duration;
-
-/** Where the leader is published, and how long its node outlives a lost connection. */
-public record ZooKeeperConfig(ZooKeeperAddress address, Duration sessionTimeout) {}
