@@ -2,7 +2,7 @@ package io.moorage.cli;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.help.CompletionScript;
 import picocli.CommandLine.Command;
@@ -29,13 +29,13 @@ final class CompletionVerb extends Verb {
     @Option(names = "--checkout", hidden = true, description = "set by the launcher in a source checkout")
     private boolean checkout;
 
-    CompletionVerb(Surroundings surroundings) {
-        super(surroundings);
+    CompletionVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
     protected ExitCode run() {
-        String bash = CompletionScript.generate(Moor.commands(surroundings()), checkout);
+        String bash = CompletionScript.generate(Moor.commands(invocation()), checkout);
         String script = shell == Shell.zsh ? CompletionScript.forZsh(bash) : bash;
         answer(Json.object().put("shell", shell.name()).put("script", script));
         say(script.stripTrailing());

@@ -1,6 +1,6 @@
 package io.moorage.cli;
 
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -13,23 +13,23 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A command of a module that depends on this one. Its class has a public constructor that takes {@link Surroundings},
+ * A command of a module that depends on this one. Its class has a public constructor that takes {@link Invocation},
  * and is either on the class path or in a jar of the installation's {@code bench} directory.
  */
-record ExternalCommand(String className) implements Function<Surroundings, Object> {
+record ExternalCommand(String className) implements Function<Invocation, Object> {
     boolean isInstalled() {
         return find().isPresent();
     }
 
     @Override
-    public Object apply(Surroundings surroundings) {
+    public Object apply(Invocation invocation) {
         var type = find().orElseThrow();
         if (!type.getClassLoader().equals(ExternalCommand.class.getClassLoader())) {
             // Libraries on the class path find the command's classes and resources through this loader.
             Thread.currentThread().setContextClassLoader(type.getClassLoader());
         }
         try {
-            return type.getConstructor(Surroundings.class).newInstance(surroundings);
+            return type.getConstructor(Invocation.class).newInstance(invocation);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Cannot create " + className, e);
         }

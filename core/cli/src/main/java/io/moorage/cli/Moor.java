@@ -7,7 +7,7 @@ import io.moorage.cli.alerts.AlertsVerb;
 import io.moorage.cli.client.ClientArchive;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.ProcessLocale;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.WarmUp;
 import io.moorage.cli.command.Failures;
 import io.moorage.cli.command.FlagSources;
@@ -83,7 +83,7 @@ public final class Moor {
     private static final String BATCH_RUN = "batch run";
 
     /** Each also needs a line in {@code help/commands.txt}. */
-    private static final Map<String, Function<Surroundings, Object>> VERBS = verbs();
+    private static final Map<String, Function<Invocation, Object>> VERBS = verbs();
 
     /** These run without picocli if they have no arguments, because its reading of annotations takes a third of their time. */
     static final List<String> COMPLETE_WITHOUT_ARGUMENTS =
@@ -110,11 +110,11 @@ public final class Moor {
         // picocli would open every jar to look for Groovy, and load JDBC.
         System.setProperty("picocli.disable.closures", "true");
         System.setProperty("picocli.converters.excludes", "java.sql.*");
-        var surroundings = Surroundings.ofThisProcess();
+        var invocation = Invocation.ofThisProcess();
         var cache = ClientCache.ofThisProcess();
-        cache.ifPresent(any -> WarmUp.start(surroundings));
-        int code = run(surroundings, args);
-        cache.ifPresent(present -> present.createUnlessUsed(surroundings.clock().instant()));
+        cache.ifPresent(any -> WarmUp.start(invocation));
+        int code = run(invocation, args);
+        cache.ifPresent(present -> present.createUnlessUsed(invocation.clock().instant()));
         System.exit(code);
     }
 
@@ -125,18 +125,18 @@ public final class Moor {
     }
 
     /** Runs one command line in this process and gives its exit code. */
-    public static int run(Surroundings surroundings, String... args) {
+    public static int run(Invocation invocation, String... args) {
         try {
             ProcessLocale.checkArguments(args);
-            return execute(surroundings, args);
+            return execute(invocation, args);
         } catch (FailedException failed) {
-            return Failures.print(failed, false, surroundings).code();
+            return Failures.print(failed, false, invocation).code();
         }
     }
 
-    private static int execute(Surroundings surroundings, String... given) {
+    private static int execute(Invocation invocation, String... given) {
         if (given.length == 1 && COMPLETE_WITHOUT_ARGUMENTS.contains(given[0])) {
-            return callWithDefaults(given[0], surroundings.withArguments(given));
+            return callWithDefaults(given[0], invocation.withArguments(given));
         }
         String[] args = given.length == 0 ? new String[] {"help"} : given;
         if (args.length > 1 && VERBS.containsKey(args[0] + " " + args[1])) {
@@ -150,7 +150,7 @@ public final class Moor {
                     "run 'moor %s'".formatted(named),
                     "Run it from the release archive or the Debian package, on Linux.");
         }
-        CommandLine line = commandLine(surroundings.withArguments(args), args[0], namesKind(args));
+        CommandLine line = commandLine(invocation.withArguments(args), args[0], namesKind(args));
         CommandLine command = line.getSubcommands().get(args[0]);
         hostSetup.join();
         return line.execute(
@@ -171,45 +171,45 @@ public final class Moor {
                 "Run 'moor help' for usage.");
     }
 
-    private static int callWithDefaults(String name, Surroundings surroundings) {
+    private static int callWithDefaults(String name, Invocation invocation) {
         try {
-            return ((Verb) Objects.requireNonNull(VERBS.get(name)).apply(surroundings)).call();
+            return ((Verb) Objects.requireNonNull(VERBS.get(name)).apply(invocation)).call();
         } catch (InterruptedException | RuntimeException broken) {
-            return bug(broken, surroundings);
+            return bug(broken, invocation);
         }
     }
 
     /** With the one verb that is asked for, because describing all of them costs more time than most verbs take. */
-    private static CommandLine commandLine(Surroundings surroundings, String asked, boolean kind) {
+    private static CommandLine commandLine(Invocation invocation, String asked, boolean kind) {
         var line = new CommandLine(new Moor());
         if (kind) {
-            line.addSubcommand(asked, new ActionVerb(surroundings, asked, () -> unknownCommand(asked)));
+            line.addSubcommand(asked, new ActionVerb(invocation, asked, () -> unknownCommand(asked)));
         } else if (isInstalled(asked) && !asked.equals("help")) {
-            line.addSubcommand(asked, command(asked, surroundings));
+            line.addSubcommand(asked, command(asked, invocation));
         } else {
-            commands(surroundings).forEach(line::addSubcommand);
+            commands(invocation).forEach(line::addSubcommand);
             CommandOverview.install(line);
         }
         line.setUsageHelpWidth(USAGE_WIDTH);
         // In "curl -d @file", the file is the task's.
         line.setExpandAtFiles(!asked.equals("exec") && !asked.equals(BATCH_RUN));
         line.setCaseInsensitiveEnumValuesAllowed(true);
-        line.setOut(new java.io.PrintWriter(surroundings.out(), true));
-        line.setErr(new java.io.PrintWriter(surroundings.err(), true));
-        line.setParameterExceptionHandler((wrong, arguments) -> wrongUsage(wrong, surroundings, arguments));
-        line.setExecutionExceptionHandler((broken, commandLine, parsed) -> bug(broken, surroundings));
+        line.setOut(new java.io.PrintWriter(invocation.out(), true));
+        line.setErr(new java.io.PrintWriter(invocation.err(), true));
+        line.setParameterExceptionHandler((wrong, arguments) -> wrongUsage(wrong, invocation, arguments));
+        line.setExecutionExceptionHandler((broken, commandLine, parsed) -> bug(broken, invocation));
         return line;
     }
 
     /** Returns all commands by name. */
-    public static Map<String, CommandLine> commands(Surroundings surroundings) {
+    public static Map<String, CommandLine> commands(Invocation invocation) {
         var commands = new LinkedHashMap<String, CommandLine>();
-        names().forEach(name -> commands.put(name, command(name, surroundings)));
+        names().forEach(name -> commands.put(name, command(name, invocation)));
         return commands;
     }
 
-    private static CommandLine command(String name, Surroundings surroundings) {
-        return new CommandLine(Objects.requireNonNull(VERBS.get(name)).apply(surroundings));
+    private static CommandLine command(String name, Invocation invocation) {
+        return new CommandLine(Objects.requireNonNull(VERBS.get(name)).apply(invocation));
     }
 
     private static List<String> names() {
@@ -223,7 +223,7 @@ public final class Moor {
                         : VERBS.containsKey(name));
     }
 
-    private static int wrongUsage(CommandLine.ParameterException wrong, Surroundings surroundings, String... args) {
+    private static int wrongUsage(CommandLine.ParameterException wrong, Invocation invocation, String... args) {
         var spec = wrong.getCommandLine().getCommandSpec();
         boolean known = spec.parent() != null;
         // picocli repeats the word "option" in its message about an invalid KEY=VALUE.
@@ -235,27 +235,27 @@ public final class Moor {
                         message + (message.endsWith(".") ? "" : "."),
                         "Run '%s --help' for usage.".formatted(spec.qualifiedName()))
                 : unknownCommand(args[0]);
-        return Failures.print(failed, List.of(args).contains("json"), surroundings)
+        return Failures.print(failed, List.of(args).contains("json"), invocation)
                 .code();
     }
 
     /** No stack trace for people who did nothing wrong, unless they ask. */
-    private static int bug(Exception broken, Surroundings surroundings) {
+    private static int bug(Exception broken, Invocation invocation) {
         if (broken instanceof FailedException failed) {
-            return Failures.print(failed, false, surroundings).code();
+            return Failures.print(failed, false, invocation).code();
         }
-        if (surroundings.variable("MOOR_DEBUG").isPresent()) {
-            broken.printStackTrace(surroundings.err());
+        if (invocation.variable("MOOR_DEBUG").isPresent()) {
+            broken.printStackTrace(invocation.err());
         }
         var failed = FailedException.refused(
                 "Internal error.",
                 broken.toString(),
                 "Rerun with MOOR_DEBUG=1 and include the output in a bug report.");
-        return Failures.print(failed, false, surroundings).code();
+        return Failures.print(failed, false, invocation).code();
     }
 
-    private static Map<String, Function<Surroundings, Object>> verbs() {
-        var verbs = new LinkedHashMap<String, Function<Surroundings, Object>>();
+    private static Map<String, Function<Invocation, Object>> verbs() {
+        var verbs = new LinkedHashMap<String, Function<Invocation, Object>>();
         verbs.put("init", InitVerb::new);
         verbs.put("fields", FieldsVerb::new);
         verbs.put("convert", ConvertVerb::new);
@@ -332,7 +332,7 @@ public final class Moor {
         verbs.put("completion", CompletionVerb::new);
         verbs.put("version", VersionVerb::new);
         verbs.put("bench", new ExternalCommand("io.moorage.benchmarks.BenchVerb"));
-        verbs.put("help", surroundings -> new CommandLine.HelpCommand());
+        verbs.put("help", invocation -> new CommandLine.HelpCommand());
         return verbs;
     }
 }

@@ -2,7 +2,7 @@ package io.moorage.cli;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.command.Verb;
 import io.moorage.endpoints.BuildInfo;
@@ -10,8 +10,8 @@ import picocli.CommandLine.Command;
 
 @Command(name = "version", description = "Print the Moorage version.")
 final class VersionVerb extends Verb {
-    VersionVerb(Surroundings surroundings) {
-        super(surroundings);
+    VersionVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

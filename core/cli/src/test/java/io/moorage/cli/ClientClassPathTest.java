@@ -2,7 +2,7 @@ package io.moorage.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ class ClientClassPathTest {
     @Test
     void shouldListEveryCommandOfThisModuleThatNeedsNoOtherJars() throws IOException {
         // given
-        var commands = new HashSet<>(Moor.commands(Surroundings.ofThisProcess()).keySet());
+        var commands = new HashSet<>(Moor.commands(Invocation.ofThisProcess()).keySet());
         commands.removeAll(Set.of("batch run", "cluster", "import", "version", "help", "completion"));
 
         // then

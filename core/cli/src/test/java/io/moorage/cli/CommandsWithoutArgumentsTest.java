@@ -2,7 +2,7 @@ package io.moorage.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.Verb;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,16 +19,16 @@ class CommandsWithoutArgumentsTest {
     @ParameterizedTest
     @MethodSource("commands")
     void shouldSkipTheParserOnlyWhereItWouldSetNothing(String name) throws ReflectiveOperationException {
-        var surroundings = Surroundings.ofThisProcess();
-        var line = Moor.commands(surroundings).get(name);
+        var invocation = Invocation.ofThisProcess();
+        var line = Moor.commands(invocation).get(name);
         Verb parsed = line.getCommand();
 
         line.parseArgs();
 
-        var unparsed = parsed.getClass().getConstructor(Surroundings.class).newInstance(surroundings);
+        var unparsed = parsed.getClass().getConstructor(Invocation.class).newInstance(invocation);
         assertThat(parsed)
                 .usingRecursiveComparison()
-                .withEqualsForType((a, b) -> true, Surroundings.class)
+                .withEqualsForType((a, b) -> true, Invocation.class)
                 .isEqualTo(unparsed);
     }
 

@@ -6,7 +6,7 @@ import io.moorage.cli.FakeMaster;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,13 +68,13 @@ class CommandLineTest {
     void shouldPreferTheOptionThenTheVariableThenTheLastUp() throws IOException {
         try (var master = new FakeMaster()) {
             // given
-            var surroundings =
-                    new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of());
+            var invocation =
+                    new Invocation(System.out, System.err, Map.of(), home, InstantSource.system(), List.of());
             var address = MasterAddress.parse(master.address(), "test");
             String dead = "127.0.0.1:" + Ports.free();
 
             // when
-            new CurrentMaster(address, home).write(surroundings);
+            new CurrentMaster(address, home).write(invocation);
             var current = new Terminal(home, Map.of()).run("ps");
             var variable = new Terminal(home, Map.of("MOOR_MASTER", dead)).run("ps");
             var option = new Terminal(home, Map.of("MOOR_MASTER", dead)).run("ps", "-m", master.address());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
 import io.moorage.cli.Terminal;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.help.CommandOverview;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ class HelpTest {
     @Test
     void shouldListEachCommandOfTheCliAndTheLauncherInOneGroup() throws IOException {
         // given
-        var commands = new HashSet<>(Moor.commands(Surroundings.ofThisProcess()).keySet());
+        var commands = new HashSet<>(Moor.commands(Invocation.ofThisProcess()).keySet());
         commands.add("bench"); // The benchmarks module adds it.
         commands.add("rehearse"); // The replay module adds it.
         String launcher = Files.readString(Path.of("../../moor"));

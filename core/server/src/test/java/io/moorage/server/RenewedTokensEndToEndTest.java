@@ -7,7 +7,7 @@ import io.moorage.cli.Terminal;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.testing.Await;
 import io.moorage.testing.LocalCluster;
 import io.moorage.testing.MoorProcess;
@@ -199,7 +199,7 @@ class RenewedTokensEndToEndTest {
     private static MasterClient client(Path directory, Map<String, String> variables) {
         return MasterSearch.find(
                 Optional.empty(),
-                new Surroundings(System.out, System.err, variables, directory, InstantSource.system(), List.of()));
+                new Invocation(System.out, System.err, variables, directory, InstantSource.system(), List.of()));
     }
 
     private String moor(Map<String, String> variables, String line) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.protocol.api.LoginApi;
 import io.moorage.testing.Await;
 import io.moorage.testing.IdentityProvider;
@@ -185,7 +185,7 @@ class SingleSignOnEndToEndTest {
         provider.start();
         var client = MasterSearch.find(
                 Optional.of(addresses),
-                new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
+                new Invocation(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
         Await.until(
                 "the master has found the provider",
                 () -> client.get(LoginApi.START_LOGIN.url()).ok());

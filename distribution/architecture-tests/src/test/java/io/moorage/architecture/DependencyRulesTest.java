@@ -74,7 +74,7 @@ class DependencyRulesTest {
             .as("R1: wire, workload and engine see api, link and each other, of ours nothing else")
             .because(
                     "master, agents and simulation are built on them, so a dependency back would make the brain depend on its "
-                            + "surroundings and stop it from running in simulation. What to do: declare an interface here and "
+                            + "invocation and stop it from running in simulation. What to do: declare an interface here and "
                             + "implement it in the module above, or pass the value in as an argument.")
             .allowEmptyShould(true);
 

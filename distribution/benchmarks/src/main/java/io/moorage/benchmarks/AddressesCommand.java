@@ -36,7 +36,7 @@ final class AddressesCommand extends BenchCommand.WithData {
         }
         report.put("agents", agents);
         report.put("tasks", tasks);
-        try (var master = BenchMaster.start(data, surroundings(), tls(report))) {
+        try (var master = BenchMaster.start(data, invocation(), tls(report))) {
             new AddressesBenchmark(master, report, tasks).measure(agents, rounds);
         }
     }

@@ -1,7 +1,7 @@
 package io.moorage.benchmarks;
 
 import io.moorage.benchmarks.report.Report;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -30,14 +30,14 @@ abstract class BenchCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws Exception {
-        var report = new Report(surroundings(), spec.name());
+        var report = new Report(invocation(), spec.name());
         measure(report);
         report.print();
         return 0;
     }
 
-    final Surroundings surroundings() {
-        return parent.surroundings();
+    final Invocation invocation() {
+        return parent.invocation();
     }
 
     final boolean tls(Report report) {

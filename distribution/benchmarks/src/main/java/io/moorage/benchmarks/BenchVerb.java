@@ -1,7 +1,7 @@
 package io.moorage.benchmarks;
 
 import io.moorage.benchmarks.report.Report;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -59,7 +59,7 @@ import picocli.CommandLine.Spec;
         },
         description = "Benchmark a dedicated cluster on this host. The last output line is a JSON object.")
 public final class BenchVerb implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final Invocation invocation;
 
     @Option(
             names = {"-h", "--help"},
@@ -75,12 +75,12 @@ public final class BenchVerb implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
 
-    public BenchVerb(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public BenchVerb(Invocation invocation) {
+        this.invocation = invocation;
     }
 
-    Surroundings surroundings() {
-        return surroundings;
+    Invocation invocation() {
+        return invocation;
     }
 
     boolean tls() {

@@ -50,7 +50,7 @@ final class ColocationCommand extends BenchCommand.WithData {
         report.put("batchCommand", batchCommand);
         report.put("batchCpus", batchCpus);
         var config = new ColocationBenchmark.Config(pairs, seconds, warmUp, batchCommand, batchCpus);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             var measured = new ColocationBenchmark(cluster, report, config).measure();
             if (plot.isPresent()) {
                 Files.writeString(plot.get(), ColocationPlot.of(measured));

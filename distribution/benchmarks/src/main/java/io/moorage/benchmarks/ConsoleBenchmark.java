@@ -77,7 +77,7 @@ final class ConsoleBenchmark extends BenchCommand.WithData {
         }
         report.put("apps", apps);
         report.put("instances", instances);
-        try (var master = BenchMaster.start(data, surroundings(), tls(report))) {
+        try (var master = BenchMaster.start(data, invocation(), tls(report))) {
             measure(master, report);
         }
     }

@@ -53,7 +53,7 @@ final class CronCommand extends BenchCommand.WithData {
         report.put("agents", agents);
         report.put("schedules", schedules);
         report.put("quartzThreads", QuartzPeer.THREADS);
-        try (var master = BenchMaster.start(data, surroundings(), tls(report))) {
+        try (var master = BenchMaster.start(data, invocation(), tls(report))) {
             new CronBenchmark(master, report, jobs).measure(rounds, agents);
         }
         new ScheduleHeap(report, schedules).measure();

@@ -31,7 +31,7 @@ final class ExecutorCommand extends BenchCommand.WithData {
         }
         report.put("tasks", tasks);
         report.put("rounds", rounds);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             new ExecutorBenchmark(cluster, report).measure(tasks, rounds);
         }
     }

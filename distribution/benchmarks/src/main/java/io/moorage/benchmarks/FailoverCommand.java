@@ -30,7 +30,7 @@ final class FailoverCommand extends BenchCommand.WithData {
         }
         report.put("count", count);
         report.put("busySeconds", busySeconds);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             new FailoverBenchmark(cluster, cluster.startThreeMasters(), report)
                     .measure(count, Duration.ofSeconds(busySeconds));
         }

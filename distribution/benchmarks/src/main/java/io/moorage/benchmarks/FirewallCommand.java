@@ -63,7 +63,7 @@ final class FirewallCommand implements Callable<Integer> {
                     .start()
                     .waitFor();
         }
-        var report = new Report(parent.surroundings(), containers ? "firewall-containers" : "firewall");
+        var report = new Report(parent.invocation(), containers ? "firewall-containers" : "firewall");
         report.put("rounds", rounds);
         report.put("seconds", seconds);
         var home = Files.createTempDirectory("moor-bench-");

@@ -33,6 +33,6 @@ final class GridCommand extends BenchCommand.WithData {
         }
         report.put("agents", agents);
         report.put("tasks", tasks);
-        GridBenchmark.run(data, surroundings(), tls(report), report, agents, tasks, offersOnly);
+        GridBenchmark.run(data, invocation(), tls(report), report, agents, tasks, offersOnly);
     }
 }

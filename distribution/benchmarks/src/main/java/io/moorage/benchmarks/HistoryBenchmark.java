@@ -54,8 +54,8 @@ final class HistoryBenchmark extends BenchCommand {
             throw invalid(
                     "--history must be at least %d, and --tasks and --rounds at least 1.".formatted(2 * WORKLOADS));
         }
-        try (var full = BenchCluster.in(Optional.empty(), surroundings(), tls(report));
-                var none = BenchCluster.in(Optional.empty(), surroundings(), tls(report))) {
+        try (var full = BenchCluster.in(Optional.empty(), invocation(), tls(report));
+                var none = BenchCluster.in(Optional.empty(), invocation(), tls(report))) {
             var directory = full.data().resolve("master/history");
             fill(directory, report);
             report.single(

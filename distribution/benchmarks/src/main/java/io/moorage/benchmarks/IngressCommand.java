@@ -40,7 +40,7 @@ final class IngressCommand extends BenchCommand.WithData {
         report.put("connections", connections);
         boolean tls = tls(report);
         var options = tls ? new String[] {"--acls=" + KEY_RULE} : new String[0];
-        try (var master = BenchMaster.start(data, surroundings(), tls, options);
+        try (var master = BenchMaster.start(data, invocation(), tls, options);
                 var benchmark = new IngressBenchmark(master, report)) {
             benchmark.measure(new Wrk(connections, seconds), rounds);
         }

@@ -28,7 +28,7 @@ final class IsolatorCommand extends BenchCommand.WithData {
         }
         report.put("rounds", rounds);
         report.put("tasks", tasks);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             new IsolatorBenchmark(cluster.folder(), report).measure(rounds, tasks);
         }
     }

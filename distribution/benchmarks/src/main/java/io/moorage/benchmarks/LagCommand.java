@@ -21,7 +21,7 @@ final class LagCommand extends BenchCommand.WithData {
     @Override
     void measure(Report report) throws IOException, InterruptedException {
         report.put("count", count);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             cluster.start(RuntimeChoice.process);
             try (var events = new TaskEvents(cluster.master());
                     var lines = new FirstLines(cluster.folder())) {

@@ -45,7 +45,7 @@ final class LaunchCommand extends BenchCommand.WithData {
     @Override
     void measure(Report report) throws IOException, InterruptedException {
         report.put("count", count);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             if (against.isPresent()) {
                 var own = Path.of(System.getProperty("moorage.launcher", "moor"));
                 new ReleaseBenchmark(own, against.get().toAbsolutePath(), tls(report), report)

@@ -69,7 +69,7 @@ final class OffersCommand extends BenchCommand {
     @Override
     void measure(Report report) throws IOException, InterruptedException {
         if (peer.isPresent()) {
-            new PlacementBenchmark(surroundings(), report).measure(new PlacementBenchmark.Load(agents, frameworks));
+            new PlacementBenchmark(invocation(), report).measure(new PlacementBenchmark.Load(agents, frameworks));
             return;
         }
         report.put("constraints", Boolean.toString(constraints));

@@ -24,7 +24,7 @@ final class OperatorCommand extends BenchCommand.WithData {
             throw invalid("Specify at least 1 change.");
         }
         report.put("count", count);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             cluster.start(RuntimeChoice.process);
             new OperatorBenchmark(cluster, report).measure(count);
         }

@@ -62,13 +62,13 @@ final class PeerCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--rounds must be at least 1, and --tasks and --settle at least 0.");
         }
-        var caches = parent.surroundings().moorHome().resolve("cache");
+        var caches = parent.invocation().moorHome().resolve("cache");
         var setup = new NomadBenchmark.Setup(
                 launcher(), caches, nomad(), Duration.ofSeconds(settleSeconds), tasks, parent.tls());
         if (!NetworkNamespace.isClosed()) {
             return runInNamespace(setup.launcher());
         }
-        var report = new Report(parent.surroundings(), "peer");
+        var report = new Report(parent.invocation(), "peer");
         parent.tls(report);
         var folder = data.isPresent()
                 ? Files.createTempDirectory(Files.createDirectories(data.get().toAbsolutePath()), "")
@@ -98,7 +98,7 @@ final class PeerCommand implements Callable<Integer> {
     }
 
     private String nomad() {
-        return Stream.of(parent.surroundings().variable("PATH").orElse("").split(":", -1))
+        return Stream.of(parent.invocation().variable("PATH").orElse("").split(":", -1))
                 .map(directory -> Path.of(directory, "nomad").toAbsolutePath())
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst()

@@ -33,7 +33,7 @@ final class PluginsCommand extends BenchCommand.WithData {
     void measure(Report report) throws IOException {
         report.put("count", count);
         report.put("seconds", seconds);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             cluster.start(RuntimeChoice.process);
             new PluginBenchmark(cluster, report).measure(count, Duration.ofSeconds(seconds));
             report.put("cpuUpSeconds", cluster.up().cpuSeconds());

@@ -28,12 +28,12 @@ final class PushCommand extends BenchCommand.WithData {
             throw invalid("Specify at least 1 push.");
         }
         report.put("count", count);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             // Otherwise a repository's code runs as a role's user, to which this agent cannot switch.
             var policy = Files.writeString(
                     cluster.folder().resolve("policy.json"), "{\"roles\": {\"*\": {\"unrestricted\": true}}}");
             cluster.startWithResources("cpus:4;mem:4096;disk:8192", "--launch-policy=" + policy);
-            try (var gitea = new BenchGitea(program, surroundings().err())) {
+            try (var gitea = new BenchGitea(program, invocation().err())) {
                 gitea.start(cluster.authority().orElse(""));
                 new PushBenchmark(cluster, gitea, report, count).measure();
             }

@@ -32,7 +32,7 @@ final class PythonCommand extends BenchCommand.WithData {
         if (rounds < 1 || rounds > 10_000) {
             throw invalid("Specify 1 to 10,000 rounds.");
         }
-        try (var cluster = new StoreCluster(data, surroundings())) {
+        try (var cluster = new StoreCluster(data, invocation())) {
             cluster.start(tls(report), 1024);
             var python = install(cluster);
             var plain = new Figures();

@@ -47,7 +47,7 @@ final class RebuildCommand implements Callable<Integer> {
             return NetworkNamespace.run(
                     List.of(launcher, "bench", "rebuild", "--in-namespace", "--rounds=" + rounds, "--team=" + team));
         }
-        var report = new Report(parent.surroundings(), team ? "rebuild-team" : "rebuild");
+        var report = new Report(parent.invocation(), team ? "rebuild-team" : "rebuild");
         var home = Files.createTempDirectory("moor-bench-");
         try {
             new RebuildBenchmark(launcher, home, team, report).measure(rounds);

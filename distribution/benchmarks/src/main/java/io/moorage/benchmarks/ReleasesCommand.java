@@ -30,7 +30,7 @@ final class ReleasesCommand extends BenchCommand.WithData {
         }
         report.put("count", count);
         report.put("definitions", definitions);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             cluster.start(RuntimeChoice.process);
             var benchmark = new ReleaseBenchmark(cluster, report, count);
             benchmark.changedLine();

@@ -34,7 +34,7 @@ final class RestartCommand extends BenchCommand.WithData {
         report.put("apps", apps);
         report.put("versions", versions);
         report.put("jobs", jobs);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             new RestartBenchmark(cluster, report).measure(apps, versions, jobs);
         }
     }

@@ -61,13 +61,13 @@ final class ServeCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "'%s' is not a file. Specify another build's 'moor'.".formatted(against.get()));
         }
-        var report = new Report(parent.surroundings(), "serve");
-        var downloads = ServeDownloads.complete(parent.surroundings(), report);
+        var report = new Report(parent.invocation(), "serve");
+        var downloads = ServeDownloads.complete(parent.invocation(), report);
         if (!NetworkNamespace.isClosed()) {
             return NetworkNamespace.run(again());
         }
         report.put("rounds", rounds);
-        try (var cluster = BenchCluster.in(data, parent.surroundings(), parent.tls(report))) {
+        try (var cluster = BenchCluster.in(data, parent.invocation(), parent.tls(report))) {
             new ServeBenchmark(cluster, downloads, rounds, report)
                     .measure(cases.isEmpty() ? ServeBenchmark.Case.usual() : EnumSet.copyOf(cases), against);
         }

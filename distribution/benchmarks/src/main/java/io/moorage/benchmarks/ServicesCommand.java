@@ -29,7 +29,7 @@ final class ServicesCommand extends BenchCommand.WithData {
         }
         report.put("apps", apps);
         report.put("instances", instances);
-        try (var master = BenchMaster.start(data, surroundings(), tls(report))) {
+        try (var master = BenchMaster.start(data, invocation(), tls(report))) {
             new ServicesBenchmark(master, report).measure(apps, instances);
         }
     }

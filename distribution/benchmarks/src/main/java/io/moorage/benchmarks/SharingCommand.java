@@ -64,14 +64,14 @@ final class SharingCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--slots must be even. The minimums are --slots 2, --jobs 2, --tasks 1, --gap 0 and --pairs 1.");
         }
-        var report = new Report(parent.surroundings(), "sharing");
+        var report = new Report(parent.invocation(), "sharing");
         report.put("engine", engine.name());
         report.put("slots", slots);
         report.put("jobs", jobs);
         report.put("tasks", tasks);
         report.put("gapSeconds", gap);
         report.put("pairs", pairs);
-        try (var cluster = BenchCluster.in(data, parent.surroundings(), parent.tls(report))) {
+        try (var cluster = BenchCluster.in(data, parent.invocation(), parent.tls(report))) {
             var runs = new SharingBenchmark(cluster, report, engine, slots, jobs, tasks, gap).measure(pairs);
             report.print();
             if (plot.isPresent()) {

@@ -20,7 +20,7 @@ final class StartCommand extends BenchCommand.WithData {
     @Override
     void measure(Report report) throws IOException {
         report.put("count", count);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             new CacheBenchmark(cluster, report).measure(count);
         }
     }

@@ -51,7 +51,7 @@ final class StateCommand extends BenchCommand.WithData {
         report.put("agents", agents);
         report.put("tasks", tasks);
         report.put("pollers", pollers);
-        try (var master = BenchMaster.start(data, surroundings(), tls(report))) {
+        try (var master = BenchMaster.start(data, invocation(), tls(report))) {
             new StateBenchmark(master, report).measure(agents, tasks, pollers, Duration.ofSeconds(seconds));
         }
     }

@@ -35,7 +35,7 @@ final class SteadyCommand extends BenchCommand.WithData {
         report.put("tasks", tasks);
         report.put("seconds", seconds);
         report.put("checkEverySeconds", checkSeconds);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             cluster.start(RuntimeChoice.process);
             try (var events = new TaskEvents(cluster.master())) {
                 new SteadyBenchmark(cluster, events, report)

@@ -54,15 +54,15 @@ final class TasksBenchmark implements Callable<Integer> {
         if (tasks < 1 || rounds < 1 || slots < 1) {
             throw new ParameterException(spec.commandLine(), "--tasks, --rounds and --slots must be at least 1.");
         }
-        var surroundings = parent.surroundings();
-        var report = new Report(surroundings, "tasks");
+        var invocation = parent.invocation();
+        var report = new Report(invocation, "tasks");
         report.put("tasks", tasks);
         report.put("slots", slots);
-        try (var cluster = BenchCluster.in(Optional.empty(), surroundings, parent.tls(report))) {
+        try (var cluster = BenchCluster.in(Optional.empty(), invocation, parent.tls(report))) {
             Optional<TaskPeers> peers = noPeers
                     ? Optional.empty()
                     : Optional.of(
-                            TaskPeers.install(surroundings.moorHome().resolve("peers"), cluster.folder(), report));
+                            TaskPeers.install(invocation.moorHome().resolve("peers"), cluster.folder(), report));
             cluster.startWithResources("cpus:%d;mem:%d".formatted(slots, 128L * slots));
             run(cluster.master(), "warm-up", Math.min(tasks, WARM_UP_TASKS_MAX));
             measure(cluster, peers, report);

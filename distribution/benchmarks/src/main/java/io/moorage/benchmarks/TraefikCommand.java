@@ -28,7 +28,7 @@ final class TraefikCommand extends BenchCommand.WithData {
         }
         report.put("routes", routes);
         report.put("https", String.valueOf(https));
-        try (var master = BenchMaster.start(data, surroundings(), tls(report))) {
+        try (var master = BenchMaster.start(data, invocation(), tls(report))) {
             new TraefikBenchmark(master, routes, https).measure(program, rounds, report);
         }
     }

@@ -51,7 +51,7 @@ final class TransferCommand extends BenchCommand.WithData {
         report.put("sizeBytes", (double) size);
         report.put("runs", runs);
         var selected = cases.isEmpty() ? EnumSet.allOf(Case.class) : EnumSet.copyOf(cases);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             new TransferBenchmark(cluster, report, size, runs).measure(selected, launches, rate);
         }
     }

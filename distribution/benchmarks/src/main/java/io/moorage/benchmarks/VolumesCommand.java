@@ -48,7 +48,7 @@ final class VolumesCommand extends BenchCommand.WithData {
         report.put("sizeBytes", (double) size);
         report.put("randomPercent", randomPercent);
         var layout = new PageLayout(size / PageLayout.PAGE_BYTES, randomPercent);
-        try (var cluster = new StoreCluster(data, surroundings())) {
+        try (var cluster = new StoreCluster(data, invocation())) {
             cluster.start(tls(report), 3 * layout.volumeMib());
             VolumeBenchmark.measure(
                     cluster,

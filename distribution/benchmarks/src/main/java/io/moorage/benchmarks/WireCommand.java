@@ -44,7 +44,7 @@ final class WireCommand extends BenchCommand.WithData {
         report.put("tasks", tasks);
         report.put("rounds", rounds);
         report.put("agents", agents);
-        try (var master = BenchMaster.start(data, surroundings(), tls(report))) {
+        try (var master = BenchMaster.start(data, invocation(), tls(report))) {
             new WireBenchmark(master, report).measure(tasks, rounds, agents);
         }
         new CodecCosts(report).measure();

@@ -32,7 +32,7 @@ final class WorkdirBenchmark extends BenchCommand.WithData {
             throw invalid("--count must be at least 1.");
         }
         report.put("targetMillis", 2_000);
-        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+        try (var cluster = BenchCluster.in(data, invocation(), tls(report))) {
             var project = createProject(cluster.folder().resolve("project"));
             cluster.startWithResources("cpus:2;mem:1024");
             run(cluster, "--", "echo", "ready");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -126,13 +126,13 @@ class BenchVerbTest {
     }
 
     private int moor(String... arguments) {
-        var surroundings = new Surroundings(
+        var invocation = new Invocation(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 Map.of(),
                 home,
                 InstantSource.system(),
                 List.of());
-        return Moor.run(surroundings, arguments);
+        return Moor.run(invocation, arguments);
     }
 }

@@ -3,7 +3,7 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.master.backup.BackupChoice;
 import io.moorage.master.backup.BackupIndex;
 import io.moorage.master.backup.BackupRepository;
@@ -154,9 +154,9 @@ class AutomaticBackupTest {
     }
 
     private String get(String path) throws IOException {
-        var surroundings =
-                new Surroundings(System.out, System.err, moor.environment(), home, InstantSource.system(), List.of());
-        try (var in = MasterSearch.find(Optional.empty(), surroundings).bytes(path, "Cannot read " + path, "")) {
+        var invocation =
+                new Invocation(System.out, System.err, moor.environment(), home, InstantSource.system(), List.of());
+        try (var in = MasterSearch.find(Optional.empty(), invocation).bytes(path, "Cannot read " + path, "")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

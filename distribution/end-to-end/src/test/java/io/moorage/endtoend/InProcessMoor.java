@@ -3,7 +3,7 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.testing.Await;
 import io.moorage.testing.LocalCluster;
 import java.io.ByteArrayOutputStream;
@@ -70,7 +70,7 @@ record InProcessMoor(Path home, Map<String, String> environment) {
     /** Writes to the streams while the command runs, and returns its exit code. */
     int run(List<String> arguments, OutputStream out, OutputStream err) {
         return Moor.run(
-                new Surroundings(
+                new Invocation(
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8),
                         Map.copyOf(environment),

@@ -9,7 +9,7 @@ import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.codec.DiskFiles;
 import io.moorage.protocol.api.StoreApi;
@@ -261,9 +261,9 @@ class TransferTest {
     }
 
     private static MasterClient client(String address) {
-        var surroundings = new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of());
+        var invocation = new Invocation(System.out, System.err, Map.of(), home, InstantSource.system(), List.of());
         return new MasterClient(MasterAddress.parse("https://" + address, "test"), "test", Optional.of(token))
-                .believing(new Authorities(surroundings));
+                .believing(new Authorities(invocation));
     }
 
     /** Returns the team's commands, which start at the leader. */

@@ -2,7 +2,7 @@ package io.moorage.cli.agents;
 
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.protocol.Empty;
@@ -17,8 +17,8 @@ public abstract class AgentOrderVerb extends AskingVerb {
     @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
     private String agent = "";
 
-    AgentOrderVerb(Surroundings surroundings) {
-        super(surroundings);
+    AgentOrderVerb(Invocation invocation) {
+        super(invocation);
     }
 
     /** What is so now. */
@@ -38,8 +38,8 @@ public abstract class AgentOrderVerb extends AskingVerb {
 
     @Command(name = "deactivate", description = "Stop offering an agent's resources; its tasks keep running.")
     public static final class Deactivate extends AgentOrderVerb {
-        public Deactivate(Surroundings surroundings) {
-            super(surroundings);
+        public Deactivate(Invocation invocation) {
+            super(invocation);
         }
 
         @Override
@@ -55,8 +55,8 @@ public abstract class AgentOrderVerb extends AskingVerb {
 
     @Command(name = "reactivate", description = "Resume offers from a deactivated or drained agent.")
     public static final class Reactivate extends AgentOrderVerb {
-        public Reactivate(Surroundings surroundings) {
-            super(surroundings);
+        public Reactivate(Invocation invocation) {
+            super(invocation);
         }
 
         @Override
@@ -82,8 +82,8 @@ public abstract class AgentOrderVerb extends AskingVerb {
         @Option(names = "--yes", description = LossConfirmation.YES)
         private boolean yes;
 
-        public MarkGone(Surroundings surroundings) {
-            super(surroundings);
+        public MarkGone(Invocation invocation) {
+            super(invocation);
         }
 
         @Override

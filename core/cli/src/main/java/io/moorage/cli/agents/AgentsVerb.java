@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.AgentRuntimes;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
@@ -14,8 +14,8 @@ import picocli.CommandLine.Command;
 
 @Command(name = "agents", description = "List agents and their status.")
 public final class AgentsVerb extends AskingVerb {
-    public AgentsVerb(Surroundings surroundings) {
-        super(surroundings);
+    public AgentsVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

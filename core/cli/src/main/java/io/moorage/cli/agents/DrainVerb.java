@@ -5,7 +5,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Outage;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.tasks.client.Task;
@@ -71,8 +71,8 @@ public final class DrainVerb extends AskingVerb implements LossConfirmation.Flag
 
     private boolean movedVolumes;
 
-    public DrainVerb(Surroundings surroundings) {
-        super(surroundings);
+    public DrainVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -20,31 +20,31 @@ import javax.net.ssl.SSLSocketFactory;
 public final class Authorities {
     private static final int NAME_LENGTH = 16;
 
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final Optional<String> pinned;
     private Optional<SSLSocketFactory> sockets = Optional.empty();
     private Set<String> trusted = Set.of();
     private boolean unsaved;
 
-    public Authorities(Surroundings surroundings) {
-        this(surroundings, Optional.empty());
+    public Authorities(Invocation invocation) {
+        this(invocation, Optional.empty());
     }
 
-    private Authorities(Surroundings surroundings, Optional<String> pinned) {
-        this.surroundings = surroundings;
+    private Authorities(Invocation invocation, Optional<String> pinned) {
+        this.invocation = invocation;
         this.pinned = pinned;
     }
 
     /** Returns trust in one CA that need not be saved. */
-    static Authorities exactly(String fingerprint, Surroundings surroundings) {
-        var authorities = new Authorities(surroundings, Optional.of(fingerprint));
+    static Authorities exactly(String fingerprint, Invocation invocation) {
+        var authorities = new Authorities(invocation, Optional.of(fingerprint));
         authorities.unsaved = true;
         return authorities;
     }
 
     /** Returns trust in the one CA with this fingerprint. */
     Authorities only(String fingerprint) {
-        var restricted = new Authorities(surroundings, Optional.of(fingerprint));
+        var restricted = new Authorities(invocation, Optional.of(fingerprint));
         if (sockets().isPresent() && trusted.equals(Set.of(fingerprint))) {
             restricted.sockets = sockets(); // Keeps the open connection.
         }
@@ -72,7 +72,7 @@ public final class Authorities {
         var known = new HashSet<>(all);
         boolean none = known.isEmpty() && pinned.isEmpty();
         pinned.ifPresent(only -> known.retainAll(Set.of(only)));
-        return none ? Optional.empty() : Optional.of(new KnownAuthorities(known, surroundings.clock()).context());
+        return none ? Optional.empty() : Optional.of(new KnownAuthorities(known, invocation.clock()).context());
     }
 
     /** Returns the same factory each time, because connections are reused only within one factory. */
@@ -105,7 +105,7 @@ public final class Authorities {
             return Set.of(pinned.orElseThrow());
         }
         var known = new HashSet<String>();
-        surroundings
+        invocation
                 .variable("MOOR_CA_FILE")
                 .flatMap(file -> UserFile.read(file, Authorities::fingerprint))
                 .ifPresent(known::add);
@@ -151,10 +151,10 @@ public final class Authorities {
     }
 
     private Path folder() {
-        return folder(surroundings);
+        return folder(invocation);
     }
 
-    static Path folder(Surroundings surroundings) {
-        return surroundings.moorHome().resolve("authorities");
+    static Path folder(Invocation invocation) {
+        return invocation.moorHome().resolve("authorities");
     }
 }

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
  */
 record ClusterLogin(String cluster, Authorities pinned, List<MasterAddress> masters, boolean reached) {
     /** Finds the cluster of the given addresses, or of its other masters if these are down. Sends no token. */
-    static Optional<ClusterLogin> find(List<MasterAddress> given, Surroundings surroundings) {
-        var authorities = new Authorities(surroundings);
+    static Optional<ClusterLogin> find(List<MasterAddress> given, Invocation invocation) {
+        var authorities = new Authorities(invocation);
         if (given.isEmpty() || authorities.sockets().isEmpty()) {
             return Optional.empty();
         }
-        var known = new KnownClusters(surroundings);
+        var known = new KnownClusters(invocation);
         var tls = given.stream().map(MasterAddress::withTls).toList();
         boolean allDown = true;
         for (var address : tls) {
@@ -66,13 +66,13 @@ record ClusterLogin(String cluster, Authorities pinned, List<MasterAddress> mast
     }
 
     /** Updates the list of masters and returns a client for each. */
-    List<MasterClient> clients(String from, Surroundings surroundings) {
-        var token = Credential.ofCluster(cluster, masters.getFirst(), reached, surroundings);
+    List<MasterClient> clients(String from, Invocation invocation) {
+        var token = Credential.ofCluster(cluster, masters.getFirst(), reached, invocation);
         var first = new MasterClient(masters.getFirst(), from, token).believing(pinned);
         if (reached) {
-            MasterSearch.rememberMembers(first, surroundings);
+            MasterSearch.rememberMembers(first, invocation);
         }
-        return ordered(masters.getFirst(), masters, others(new KnownClusters(surroundings), cluster)).stream()
+        return ordered(masters.getFirst(), masters, others(new KnownClusters(invocation), cluster)).stream()
                 .map(first::at)
                 .toList();
     }

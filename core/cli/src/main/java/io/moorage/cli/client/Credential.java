@@ -28,8 +28,8 @@ public final class Credential {
     private Credential() {}
 
     /** Returns the token for a master whose cluster is not known. */
-    public static Optional<String> of(MasterAddress master, Surroundings surroundings) {
-        return ofEnvironment(surroundings).or(() -> ofAddress(master, lines(surroundings)));
+    public static Optional<String> of(MasterAddress master, Invocation invocation) {
+        return ofEnvironment(invocation).or(() -> ofAddress(master, lines(invocation)));
     }
 
     /**
@@ -38,33 +38,33 @@ public final class Credential {
      *
      * @param proved whether the master has just proved to be of the cluster
      */
-    static Optional<String> ofCluster(String cluster, MasterAddress master, boolean proved, Surroundings surroundings) {
-        var variable = ofEnvironment(surroundings);
+    static Optional<String> ofCluster(String cluster, MasterAddress master, boolean proved, Invocation invocation) {
+        var variable = ofEnvironment(invocation);
         if (variable.isPresent()) {
             return variable;
         }
-        var lines = new ArrayList<>(lines(surroundings));
+        var lines = new ArrayList<>(lines(invocation));
         var saved = value(CLUSTER + cluster, lines);
         var own = ofAddress(master, lines).filter(token -> proved);
-        if (saved.isEmpty() && own.isPresent() && Files.isWritable(surroundings.moorHome())) {
+        if (saved.isEmpty() && own.isPresent() && Files.isWritable(invocation.moorHome())) {
             lines.add(CLUSTER + cluster + " " + own.get());
-            write(lines, surroundings);
+            write(lines, invocation);
         }
         return own.or(() -> saved);
     }
 
-    private static Optional<String> ofEnvironment(Surroundings surroundings) {
-        return surroundings
+    private static Optional<String> ofEnvironment(Invocation invocation) {
+        return invocation
                 .variable(VARIABLE)
                 .map(String::strip)
-                .or(() -> tokenFile(surroundings).map(TokenFile::read));
+                .or(() -> tokenFile(invocation).map(TokenFile::read));
     }
 
     /** Returns the file in {@code MOOR_TOKEN_FILE}, unless {@code MOOR_TOKEN} overrides it. */
-    static Optional<TokenFile> tokenFile(Surroundings surroundings) {
-        return surroundings
+    static Optional<TokenFile> tokenFile(Invocation invocation) {
+        return invocation
                 .variable("MOOR_TOKEN_FILE")
-                .filter(file -> surroundings.variable(VARIABLE).isEmpty())
+                .filter(file -> invocation.variable(VARIABLE).isEmpty())
                 .map(TokenFile::new);
     }
 
@@ -82,10 +82,10 @@ public final class Credential {
     }
 
     /** Saves the token for the master's cluster or, without TLS, for its address. It replaces earlier ones. */
-    public static Path save(MasterClient master, String token, Surroundings surroundings) {
+    public static Path save(MasterClient master, String token, Invocation invocation) {
         // A client that does not know the cluster yet finds the token by the address.
         var keys = new ArrayList<>(List.of(master.address().toString()));
-        var lines = new ArrayList<>(lines(surroundings));
+        var lines = new ArrayList<>(lines(invocation));
         master.cluster().ifPresent(cluster -> {
             keys.add(CLUSTER + cluster);
             value(CLUSTER + cluster, lines).ifPresent(old -> lines.removeIf(line -> line.endsWith(" " + old)));
@@ -94,30 +94,30 @@ public final class Credential {
             lines.removeIf(line -> line.startsWith(key + " "));
             lines.add(key + " " + token);
         }
-        return write(lines, surroundings);
+        return write(lines, invocation);
     }
 
     /** Deletes a token from all lines of the file. */
-    public static void delete(String token, Surroundings surroundings) {
-        var lines = new ArrayList<>(lines(surroundings));
+    public static void delete(String token, Invocation invocation) {
+        var lines = new ArrayList<>(lines(invocation));
         if (lines.removeIf(line -> (line + " ").contains(" " + token + " "))) {
-            write(lines, surroundings);
+            write(lines, invocation);
         }
     }
 
-    private static Path write(List<String> lines, Surroundings surroundings) {
-        var file = file(surroundings);
+    private static Path write(List<String> lines, Invocation invocation) {
+        var file = file(invocation);
         try {
-            Files.createDirectories(surroundings.moorHome());
+            Files.createDirectories(invocation.moorHome());
             // Never readable by others, not even for a moment. On Windows, it inherits the rights of the user's
             // profile.
             var fresh = DiskFiles.isPosix(file)
                     ? Files.createTempFile(
-                            surroundings.moorHome(),
+                            invocation.moorHome(),
                             "tokens",
                             ".new",
                             PosixFilePermissions.asFileAttribute(OWNER_ALONE))
-                    : Files.createTempFile(surroundings.moorHome(), "tokens", ".new");
+                    : Files.createTempFile(invocation.moorHome(), "tokens", ".new");
             DiskFiles.replaceWith(Files.write(fresh, lines), file);
             return file;
         } catch (IOException broken) {
@@ -128,12 +128,12 @@ public final class Credential {
         }
     }
 
-    private static Path file(Surroundings surroundings) {
-        return surroundings.moorHome().resolve("tokens");
+    private static Path file(Invocation invocation) {
+        return invocation.moorHome().resolve("tokens");
     }
 
-    private static List<String> lines(Surroundings surroundings) {
-        var file = file(surroundings);
+    private static List<String> lines(Invocation invocation) {
+        var file = file(invocation);
         if (!Files.exists(file)) {
             return List.of();
         }

@@ -14,12 +14,12 @@ import java.util.Properties;
 public record CurrentMaster(MasterAddress address, Path data) {
     private static final String VERSION = "1";
 
-    static Path file(Surroundings surroundings) {
-        return surroundings.moorHome().resolve("current");
+    static Path file(Invocation invocation) {
+        return invocation.moorHome().resolve("current");
     }
 
-    public static Optional<CurrentMaster> read(Surroundings surroundings) {
-        Path file = file(surroundings);
+    public static Optional<CurrentMaster> read(Invocation invocation) {
+        Path file = file(invocation);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -44,14 +44,14 @@ public record CurrentMaster(MasterAddress address, Path data) {
                 Path.of(properties.getProperty("data", ""))));
     }
 
-    public void write(Surroundings surroundings) {
+    public void write(Invocation invocation) {
         var properties = new Properties();
         properties.setProperty("version", VERSION);
         properties.setProperty("master", address.toString());
         properties.setProperty("data", data.toString());
-        Path file = file(surroundings);
+        Path file = file(invocation);
         try {
-            Files.createDirectories(surroundings.moorHome());
+            Files.createDirectories(invocation.moorHome());
             var text = new StringWriter();
             properties.store(text, "The cluster most recently started by moor up.");
             DiskFiles.replace(file, text.toString());
@@ -61,10 +61,10 @@ public record CurrentMaster(MasterAddress address, Path data) {
     }
 
     /** Forgets it, if it is this one. */
-    public void forget(Surroundings surroundings) {
-        if (read(surroundings).filter(this::equals).isPresent()) {
+    public void forget(Invocation invocation) {
+        if (read(invocation).filter(this::equals).isPresent()) {
             try {
-                Files.deleteIfExists(file(surroundings));
+                Files.deleteIfExists(file(invocation));
             } catch (IOException broken) {
                 throw new UncheckedIOException(broken);
             }

@@ -10,9 +10,9 @@ public final class JoinTokenListing {
     private JoinTokenListing() {}
 
     /** Returns whether a master has recorded the token. */
-    public static boolean add(PinnedCluster cluster, String token, Surroundings surroundings) {
+    public static boolean add(PinnedCluster cluster, String token, Invocation invocation) {
         try {
-            return cluster.client(surroundings)
+            return cluster.client(invocation)
                     .send(ApiRequest.of(SetupApi.RECORD_JOIN_TOKEN).with(new SetupApi.JoinTokenText(token)))
                     .ok();
         } catch (FailedException unreachable) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * its addresses. The key is the fingerprint of the CA or, without TLS, the URL that the user gave. The file is a cache:
  * an address in it proves nothing, and errors in reading or writing it are ignored.
  */
-record KnownClusters(Surroundings surroundings) {
+record KnownClusters(Invocation invocation) {
     private static final String TITLE = "moorage-clusters 1";
     /** Former masters and aliases are kept behind the members, so that an old MOOR_MASTER still finds its cluster. */
     private static final int ADDRESSES_MAX = 16;
@@ -89,8 +89,8 @@ record KnownClusters(Surroundings surroundings) {
         var lines = new ArrayList<>(List.of(TITLE));
         clusters.forEach((cluster, addresses) -> lines.add(cluster + " " + String.join(" ", addresses)));
         try {
-            Files.createDirectories(surroundings.moorHome());
-            var fresh = Files.write(Files.createTempFile(surroundings.moorHome(), "clusters", ".new"), lines);
+            Files.createDirectories(invocation.moorHome());
+            var fresh = Files.write(Files.createTempFile(invocation.moorHome(), "clusters", ".new"), lines);
             DiskFiles.replaceWith(fresh, file());
         } catch (IOException readOnlyHome) {
             // Commands work without the cache; they only cannot fail over to masters that they were not given.
@@ -98,6 +98,6 @@ record KnownClusters(Surroundings surroundings) {
     }
 
     private Path file() {
-        return surroundings.moorHome().resolve("clusters");
+        return invocation.moorHome().resolve("clusters");
     }
 }

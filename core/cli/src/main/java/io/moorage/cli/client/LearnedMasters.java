@@ -10,19 +10,19 @@ public final class LearnedMasters implements Supplier<List<MasterClient>> {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final List<MasterClient> configured;
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final String key;
     private List<MasterClient> all;
     private long askedNanos = System.nanoTime() - INTERVAL.toNanos();
 
-    public LearnedMasters(List<MasterClient> configured, Surroundings surroundings) {
+    public LearnedMasters(List<MasterClient> configured, Invocation invocation) {
         this.configured = List.copyOf(configured);
-        this.surroundings = surroundings;
+        this.invocation = invocation;
         key = configured
                 .getFirst()
                 .cluster()
                 .orElse("http://" + configured.getFirst().address().authority());
-        all = with(new KnownClusters(surroundings).masters(key));
+        all = with(new KnownClusters(invocation).masters(key));
     }
 
     @Override
@@ -36,7 +36,7 @@ public final class LearnedMasters implements Supplier<List<MasterClient>> {
             var members = MasterSearch.members(master);
             askedNanos = System.nanoTime();
             if (!members.isEmpty()) {
-                new KnownClusters(surroundings).remember(key, master.address(), members);
+                new KnownClusters(invocation).remember(key, master.address(), members);
                 all = with(members);
             }
         }
@@ -54,7 +54,7 @@ public final class LearnedMasters implements Supplier<List<MasterClient>> {
                 clients.add(
                         first.cluster().isPresent()
                                 ? client
-                                : client.bearing(Credential.of(client.address(), surroundings)));
+                                : client.bearing(Credential.of(client.address(), invocation)));
             }
         }
         return List.copyOf(clients);

@@ -209,7 +209,7 @@ public final class MasterClient {
     /** Makes the next requests use connections with native cryptography, which is not worth its start-up time for small ones. */
     public void prepareForTransfer() {
         if (address().secure() && NativeCrypto.install()) {
-            NativeCrypto.useSpareDirectory(Surroundings.ofThisProcess().moorHome());
+            NativeCrypto.useSpareDirectory(Invocation.ofThisProcess().moorHome());
             // Open connections are reused only within one factory.
             authorities.ifPresent(Authorities::renewSockets);
             HttpsURLConnection.setDefaultSSLSocketFactory((SSLSocketFactory) SSLSocketFactory.getDefault());

@@ -18,8 +18,8 @@ public final class MasterSearch {
     private MasterSearch() {}
 
     /** Returns a client of a master that responds. It moves to the next master after a failure. */
-    public static MasterClient find(Optional<String> option, Surroundings surroundings) {
-        var clients = all(option, surroundings);
+    public static MasterClient find(Optional<String> option, Invocation invocation) {
+        var clients = all(option, invocation);
         var first = clients.getFirst();
         if (first.cluster().isPresent()) {
             return first.failingOverTo(
@@ -36,38 +36,38 @@ public final class MasterSearch {
     }
 
     /** Returns a client for each configured master, and for each other known master of a TLS cluster. */
-    public static List<MasterClient> all(Optional<String> option, Surroundings surroundings) {
-        var tokenFile = Credential.tokenFile(surroundings);
-        return configured(option, surroundings).stream()
+    public static List<MasterClient> all(Optional<String> option, Invocation invocation) {
+        var tokenFile = Credential.tokenFile(invocation);
+        return configured(option, invocation).stream()
                 .map(client -> client.rereading(tokenFile))
                 .toList();
     }
 
     /** Returns whether a variable or a saved connection takes precedence over the last {@code moor up}. */
-    public static boolean overridesUp(Surroundings surroundings) {
-        return surroundings.variable(VARIABLE).isPresent()
-                || surroundings.variable(FILE_VARIABLE).isPresent()
-                || SavedConnection.read(surroundings).isPresent();
+    public static boolean overridesUp(Invocation invocation) {
+        return invocation.variable(VARIABLE).isPresent()
+                || invocation.variable(FILE_VARIABLE).isPresent()
+                || SavedConnection.read(invocation).isPresent();
     }
 
-    private static List<MasterClient> configured(Optional<String> option, Surroundings surroundings) {
+    private static List<MasterClient> configured(Optional<String> option, Invocation invocation) {
         if (option.isPresent()) {
-            return listed(option.get(), "--master", surroundings);
+            return listed(option.get(), "--master", invocation);
         }
-        var variable = surroundings.variable(VARIABLE);
+        var variable = invocation.variable(VARIABLE);
         if (variable.isPresent()) {
-            return listed(variable.get(), VARIABLE, surroundings);
+            return listed(variable.get(), VARIABLE, invocation);
         }
-        var file = surroundings.variable(FILE_VARIABLE);
+        var file = invocation.variable(FILE_VARIABLE);
         if (file.isPresent()) {
-            return listed(UserFile.read(file.get(), String::strip), FILE_VARIABLE, surroundings);
+            return listed(UserFile.read(file.get(), String::strip), FILE_VARIABLE, invocation);
         }
-        var saved = SavedConnection.read(surroundings);
+        var saved = SavedConnection.read(invocation);
         if (saved.isPresent()) {
-            return listed(saved.get().masters(), "~/.moor/connection", surroundings);
+            return listed(saved.get().masters(), "~/.moor/connection", invocation);
         }
-        return CurrentMaster.read(surroundings)
-                .map(current -> ofUp(current, surroundings))
+        return CurrentMaster.read(invocation)
+                .map(current -> ofUp(current, invocation))
                 .orElseThrow(() -> new FailedException(
                         ExitCode.UNREACHABLE,
                         "No master is configured.",
@@ -76,10 +76,10 @@ public final class MasterSearch {
     }
 
     /** Asks a master of a TLS cluster for the members and saves them for later commands. */
-    public static void rememberMembers(MasterClient master, Surroundings surroundings) {
+    public static void rememberMembers(MasterClient master, Invocation invocation) {
         master.cluster()
                 .ifPresent(cluster ->
-                        new KnownClusters(surroundings).remember(cluster, master.address(), members(master)));
+                        new KnownClusters(invocation).remember(cluster, master.address(), members(master)));
     }
 
     /** Returns the addresses of the cluster's masters, or none if the master cannot report them now. */
@@ -98,28 +98,28 @@ public final class MasterSearch {
         }
     }
 
-    private static List<MasterClient> ofUp(CurrentMaster current, Surroundings surroundings) {
+    private static List<MasterClient> ofUp(CurrentMaster current, Invocation invocation) {
         var addresses = Stream.concat(Stream.of(current.address()), new LocalMasters(current.data()).read().stream())
                 .distinct()
                 .toList();
         var login = ClusterLogin.find(
-                addresses.stream().filter(MasterAddress::secure).toList(), surroundings);
+                addresses.stream().filter(MasterAddress::secure).toList(), invocation);
         if (login.isPresent()) {
-            return login.get().clients("~/.moor/current", surroundings);
+            return login.get().clients("~/.moor/current", invocation);
         }
         var token = addresses.stream()
-                .flatMap(address -> Credential.of(address, surroundings).stream())
+                .flatMap(address -> Credential.of(address, invocation).stream())
                 .findFirst();
         return addresses.stream()
                 .map(address ->
-                        new MasterClient(address, "~/.moor/current", token).believing(new Authorities(surroundings)))
+                        new MasterClient(address, "~/.moor/current", token).believing(new Authorities(invocation)))
                 .toList();
     }
 
-    private static List<MasterClient> listed(String text, String from, Surroundings surroundings) {
+    private static List<MasterClient> listed(String text, String from, Invocation invocation) {
         if (ZooKeeperAddress.matches(text)) {
             ClientArchive.reject("use the zk:// address in " + from, "List the masters as HOST:PORT,HOST:PORT.");
-            return ZooKeeperLookup.clients(text, from, surroundings);
+            return ZooKeeperLookup.clients(text, from, invocation);
         }
         MasterAddress.rejectZooKeeper(text, from);
         var direct = new ArrayList<MasterClient>();
@@ -127,16 +127,16 @@ public final class MasterSearch {
         for (var one : text.split(",", -1)) {
             var address = MasterAddress.parse(one, from);
             boolean bare = !one.contains("://");
-            var client = new MasterClient(address, from, Credential.of(address, surroundings))
-                    .believing(new Authorities(surroundings));
+            var client = new MasterClient(address, from, Credential.of(address, invocation))
+                    .believing(new Authorities(invocation));
             direct.add(bare ? client.withoutScheme() : client);
             if (address.secure()
-                    || (bare && (!address.isLocal() || new KnownClusters(surroundings).hasLocalTlsCluster()))) {
+                    || (bare && (!address.isLocal() || new KnownClusters(invocation).hasLocalTlsCluster()))) {
                 mayUseTls.add(address);
             }
         }
-        return ClusterLogin.find(mayUseTls, surroundings)
-                .map(login -> login.clients(from, surroundings))
+        return ClusterLogin.find(mayUseTls, invocation)
+                .map(login -> login.clients(from, invocation))
                 .orElse(direct);
     }
 }

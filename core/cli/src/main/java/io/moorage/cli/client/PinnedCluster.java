@@ -17,8 +17,8 @@ public record PinnedCluster(List<MasterAddress> masters, String fingerprint) {
     }
 
     /** Returns a client of the first master that responds. It trusts only this CA, and reads and writes no file. */
-    public MasterClient client(Surroundings surroundings) {
-        var trust = Authorities.exactly(fingerprint, surroundings);
+    public MasterClient client(Invocation invocation) {
+        var trust = Authorities.exactly(fingerprint, invocation);
         var clients = masters.stream()
                 .map(address -> new MasterClient(address, "the command line").believing(trust))
                 .toList();
@@ -26,8 +26,8 @@ public record PinnedCluster(List<MasterAddress> masters, String fingerprint) {
     }
 
     /** Downloads the CA's certificate. */
-    public X509Certificate authority(Surroundings surroundings) {
-        return Certificates.parse(client(surroundings)
+    public X509Certificate authority(Invocation invocation) {
+        return Certificates.parse(client(invocation)
                 .get(StatusApi.GET_AUTHORITY.url())
                 .orFail("Cannot download the cluster's CA certificate.", "Check the master's log.")
                 .text());

@@ -19,16 +19,16 @@ public record SavedConnection(String masters, Optional<Path> secret) {
     private static final String TITLE = "moorage-connection 1";
 
     /** Returns the connection, unless a later {@code moor up} has started a cluster that is still in use. */
-    public static Optional<SavedConnection> read(Surroundings surroundings) {
-        var file = file(surroundings);
-        return CurrentMaster.file(surroundings).toFile().lastModified()
+    public static Optional<SavedConnection> read(Invocation invocation) {
+        var file = file(invocation);
+        return CurrentMaster.file(invocation).toFile().lastModified()
                         > file.toFile().lastModified()
                 ? Optional.empty()
                 : parse(file);
     }
 
-    public static Optional<Path> secretOfThisHost(Surroundings surroundings) {
-        return parse(file(surroundings)).flatMap(SavedConnection::secret);
+    public static Optional<Path> secretOfThisHost(Invocation invocation) {
+        return parse(file(invocation)).flatMap(SavedConnection::secret);
     }
 
     private static Optional<SavedConnection> parse(Path file) {
@@ -47,35 +47,35 @@ public record SavedConnection(String masters, Optional<Path> secret) {
     }
 
     /** Returns the file of {@code moor cluster init} if it exists, and else that of {@code moor setup}. */
-    public static Path defaultSecret(Surroundings surroundings) {
-        var own = surroundings.moorHome().resolve("cluster.secret");
-        return Files.exists(own) ? own : secretOfThisHost(surroundings).orElse(own);
+    public static Path defaultSecret(Invocation invocation) {
+        var own = invocation.moorHome().resolve("cluster.secret");
+        return Files.exists(own) ? own : secretOfThisHost(invocation).orElse(own);
     }
 
     /** Returns the secrets of this host that the user can read: the cluster secret, and that of a local master without one. */
-    public static List<Path> readableSecrets(Surroundings surroundings) {
+    public static List<Path> readableSecrets(Invocation invocation) {
         return Stream.concat(
-                        Stream.of(defaultSecret(surroundings)),
-                        CurrentMaster.read(surroundings).map(CurrentMaster::data).stream()
+                        Stream.of(defaultSecret(invocation)),
+                        CurrentMaster.read(invocation).map(CurrentMaster::data).stream()
                                 .flatMap(data -> Stream.of(data.resolve("master/secret"), data.resolve("secret"))))
                 .filter(Files::isReadable)
                 .toList();
     }
 
-    public void write(Surroundings surroundings) {
+    public void write(Invocation invocation) {
         try {
-            Files.createDirectories(surroundings.moorHome());
+            Files.createDirectories(invocation.moorHome());
             DiskFiles.replace(
-                    file(surroundings),
+                    file(invocation),
                     TITLE + "\n" + masters + "\n"
                             + secret.map(path -> path + "\n").orElse(""));
         } catch (IOException e) {
             throw FailedException.refused(
-                    "Cannot write '%s'.".formatted(file(surroundings)), e.toString(), "Make the directory writable.");
+                    "Cannot write '%s'.".formatted(file(invocation)), e.toString(), "Make the directory writable.");
         }
     }
 
-    private static Path file(Surroundings surroundings) {
-        return surroundings.moorHome().resolve("connection");
+    private static Path file(Invocation invocation) {
+        return invocation.moorHome().resolve("connection");
     }
 }

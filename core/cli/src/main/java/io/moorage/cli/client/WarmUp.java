@@ -25,9 +25,9 @@ import javax.crypto.spec.SecretKeySpec;
 public final class WarmUp {
     private WarmUp() {}
 
-    public static void start(Surroundings surroundings) {
-        if (Files.isDirectory(Authorities.folder(surroundings))) {
-            NativeCrypto.useSpareDirectory(surroundings.moorHome());
+    public static void start(Invocation invocation) {
+        if (Files.isDirectory(Authorities.folder(invocation))) {
+            NativeCrypto.useSpareDirectory(invocation.moorHome());
             Thread.ofPlatform().daemon().name("moor-warm-up-tls").start(WarmUp::tls);
         }
         Thread.ofPlatform().daemon().name("moor-warm-up-http").start(WarmUp::http);

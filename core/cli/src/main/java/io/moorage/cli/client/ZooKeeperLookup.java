@@ -49,24 +49,24 @@ public final class ZooKeeperLookup {
     }
 
     /** Returns clients of the published cluster. A token goes only to a master that proves a CA of this user. */
-    static List<MasterClient> clients(String text, String from, Surroundings surroundings) {
+    static List<MasterClient> clients(String text, String from, Invocation invocation) {
         var leader = leader(text, from);
         var source = parse(text, from).toString();
-        var authorities = new Authorities(surroundings);
+        var authorities = new Authorities(invocation);
         if (leader.secure()) {
             // Without a CA of the user's, the runtime's would count, and they certify any host that a node may name.
             var unused = authorities.known();
         } else if (authorities.sockets().isEmpty()
-                && Credential.of(leader, surroundings).isEmpty()) {
+                && Credential.of(leader, invocation).isEmpty()) {
             return List.of(new MasterClient(leader, source, Optional.empty()));
         } else {
             throw withoutTls(leader, source);
         }
-        return ClusterLogin.find(List.of(leader), surroundings)
-                .map(login -> login.clients(source, surroundings))
+        return ClusterLogin.find(List.of(leader), invocation)
+                .map(login -> login.clients(source, invocation))
                 // The first request then reports why the master is unreachable or not trusted.
                 .orElseGet(() -> List.of(
-                        new MasterClient(leader, source, Credential.of(leader, surroundings)).believing(authorities)));
+                        new MasterClient(leader, source, Credential.of(leader, invocation)).believing(authorities)));
     }
 
     static FailedException withoutTls(MasterAddress leader, String source) {

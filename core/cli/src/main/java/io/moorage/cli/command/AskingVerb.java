@@ -3,7 +3,7 @@ package io.moorage.cli.command;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.zookeeper.ZooKeeperAddress;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +20,12 @@ public abstract class AskingVerb extends Verb {
 
     private Optional<MasterClient> found = Optional.empty();
 
-    protected AskingVerb(Surroundings surroundings) {
-        super(surroundings);
+    protected AskingVerb(Invocation invocation) {
+        super(invocation);
     }
 
     public MasterClient master() {
-        var client = found.orElseGet(() -> MasterSearch.find(master, surroundings()));
+        var client = found.orElseGet(() -> MasterSearch.find(master, invocation()));
         // Finding a TLS cluster's client costs a handshake.
         found = Optional.of(client).filter(any -> client.cluster().isPresent());
         return client;
@@ -44,7 +44,7 @@ public abstract class AskingVerb extends Verb {
     }
 
     public List<MasterClient> allMasters() {
-        return MasterSearch.all(master, surroundings());
+        return MasterSearch.all(master, invocation());
     }
 
     /** What to paste after another verb so that it asks the same master. */

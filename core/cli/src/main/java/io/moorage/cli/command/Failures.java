@@ -3,7 +3,7 @@ package io.moorage.cli.command;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.ControlCharacters;
 import java.util.Locale;
 
@@ -11,7 +11,7 @@ import java.util.Locale;
 public final class Failures {
     private Failures() {}
 
-    public static ExitCode print(FailedException failed, boolean json, Surroundings surroundings) {
+    public static ExitCode print(FailedException failed, boolean json, Invocation invocation) {
         if (json) {
             var error = Json.object();
             error.putObject("error")
@@ -19,17 +19,17 @@ public final class Failures {
                     .put("what", failed.what())
                     .put("why", failed.why())
                     .put("remedy", failed.remedy());
-            surroundings.out().println(ControlCharacters.escape(Json.pretty(error)));
+            invocation.out().println(ControlCharacters.escape(Json.pretty(error)));
         } else {
-            surroundings.err().println("moor: " + ControlCharacters.escape(failed.what()));
-            surroundings.err().println("  Why:        " + indented(failed.why()));
-            surroundings.err().println("  What to do: " + indented(failed.remedy()));
+            invocation.err().println("moor: " + ControlCharacters.escape(failed.what()));
+            invocation.err().println("  Why:        " + indented(failed.why()));
+            invocation.err().println("  What to do: " + indented(failed.remedy()));
         }
         return failed.exitCode();
     }
 
-    public static void warn(String message, Surroundings surroundings) {
-        surroundings.err().println("moor: warning: " + ControlCharacters.escape(message));
+    public static void warn(String message, Invocation invocation) {
+        invocation.err().println("moor: warning: " + ControlCharacters.escape(message));
     }
 
     private static String indented(String text) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.cli.text.Words;
 import java.time.Instant;
@@ -36,10 +36,10 @@ public abstract class Verb implements Callable<Integer> {
             description = "show this help")
     private boolean help;
 
-    private final Surroundings surroundings;
+    private final Invocation invocation;
 
-    protected Verb(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    protected Verb(Invocation invocation) {
+        this.invocation = invocation;
     }
 
     /** Lets a command take values of {@code --output} that are not formats. */
@@ -71,7 +71,7 @@ public abstract class Verb implements Callable<Integer> {
         try {
             return processExitCode(run());
         } catch (FailedException failed) {
-            return Failures.print(failed, json(), surroundings).code();
+            return Failures.print(failed, json(), invocation).code();
         }
     }
 
@@ -80,12 +80,12 @@ public abstract class Verb implements Callable<Integer> {
         return result.code();
     }
 
-    public Surroundings surroundings() {
-        return surroundings;
+    public Invocation invocation() {
+        return invocation;
     }
 
     public Instant now() {
-        return surroundings.clock().instant();
+        return invocation.clock().instant();
     }
 
     public boolean json() {
@@ -95,14 +95,14 @@ public abstract class Verb implements Callable<Integer> {
     /** A line for a person; a program does not see it. */
     public void say(String line) {
         if (!json()) {
-            surroundings.out().println(printable(line));
+            invocation.out().println(printable(line));
         }
     }
 
     public void say(Object text) {
         if (!json()) {
-            surroundings.out().print(printable(text.toString()));
-            surroundings.out().flush();
+            invocation.out().print(printable(text.toString()));
+            invocation.out().flush();
         }
     }
 
@@ -113,24 +113,24 @@ public abstract class Verb implements Callable<Integer> {
 
     /** Prints a line on standard error, for a command whose standard output belongs to a task. */
     public void note(String line) {
-        surroundings.err().println(ControlCharacters.escape(line));
+        invocation.err().println(ControlCharacters.escape(line));
     }
 
     public void warn(String message) {
-        Failures.warn(message, surroundings);
+        Failures.warn(message, invocation);
     }
 
     /** The one answer for a program; a person does not see it. */
     public void answer(JsonNode node) {
         if (json()) {
-            surroundings.out().println(ControlCharacters.escape(Json.pretty(node)));
+            invocation.out().println(ControlCharacters.escape(Json.pretty(node)));
         }
     }
 
     /** One of many answers for a program, on a line of its own. */
     public void answerLine(JsonNode node) {
         if (json()) {
-            surroundings.out().println(ControlCharacters.escape(Json.compact(node)));
+            invocation.out().println(ControlCharacters.escape(Json.compact(node)));
         }
     }
 

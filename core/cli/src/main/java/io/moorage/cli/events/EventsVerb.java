@@ -8,7 +8,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.SingleTask;
@@ -52,8 +52,8 @@ public final class EventsVerb extends AskingVerb {
 
     private String lastId = "";
 
-    public EventsVerb(Surroundings surroundings) {
-        super(surroundings);
+    public EventsVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -84,7 +84,7 @@ public final class EventsVerb extends AskingVerb {
             return;
         }
         var outage = new Outage(master, Outage.FOLLOW_MAX, line -> warn(line.strip()));
-        while (!surroundings().out().checkError()) {
+        while (!invocation().out().checkError()) {
             var known = Set.copyOf(changes);
             Thread.sleep(POLL_INTERVAL);
             changes = outage.bridge(() -> history.ofOwner(owner));
@@ -130,7 +130,7 @@ public final class EventsVerb extends AskingVerb {
                 }
                 lastId = event.id();
             });
-            if (surroundings().out().checkError()) {
+            if (invocation().out().checkError()) {
                 return false;
             }
         }

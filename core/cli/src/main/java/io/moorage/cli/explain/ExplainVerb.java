@@ -5,7 +5,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.explain.causes.OfferExplanation;
@@ -47,8 +47,8 @@ public final class ExplainVerb extends AskingVerb {
     @Option(names = "--details", description = "also show every rejected offer, rule and recent decision")
     private boolean details;
 
-    public ExplainVerb(Surroundings surroundings) {
-        super(surroundings);
+    public ExplainVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Option(

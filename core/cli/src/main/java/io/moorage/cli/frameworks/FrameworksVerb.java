@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
@@ -15,8 +15,8 @@ import picocli.CommandLine.Command;
 
 @Command(name = "frameworks", description = "List frameworks with their allocated resources and outstanding offers.")
 public final class FrameworksVerb extends AskingVerb {
-    public FrameworksVerb(Surroundings surroundings) {
-        super(surroundings);
+    public FrameworksVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

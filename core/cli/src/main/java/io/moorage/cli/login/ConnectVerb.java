@@ -10,7 +10,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.PinnedCluster;
 import io.moorage.cli.client.SavedConnection;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.Verb;
 import io.moorage.protocol.api.MembershipApi;
 import java.net.HttpURLConnection;
@@ -41,8 +41,8 @@ public final class ConnectVerb extends Verb {
             description = "the token to save (default: none, for 'moor login')")
     private Optional<String> token = Optional.empty();
 
-    public ConnectVerb(Surroundings surroundings) {
-        super(surroundings);
+    public ConnectVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -54,16 +54,16 @@ public final class ConnectVerb extends Verb {
                     "Copy the whole line that 'moor team add' printed.");
         }
         var cluster = PinnedCluster.of(masters, fingerprint);
-        var certificate = cluster.authority(surroundings());
-        token.ifPresent(text -> save(cluster.client(surroundings()).bearing(text), text));
-        var file = new Authorities(surroundings()).remember(certificate);
-        new SavedConnection(cluster.urls(), SavedConnection.secretOfThisHost(surroundings())).write(surroundings());
+        var certificate = cluster.authority(invocation());
+        token.ifPresent(text -> save(cluster.client(invocation()).bearing(text), text));
+        var file = new Authorities(invocation()).remember(certificate);
+        new SavedConnection(cluster.urls(), SavedConnection.secretOfThisHost(invocation())).write(invocation());
         answer(Json.object().put("master", cluster.urls()).put("authority", file.toString()));
         say("Connected. Next, run 'moor %s'.".formatted(token.isPresent() ? "ps" : "login"));
         say("The console is at %s. For your browser, the CA certificate is in '%s'."
                 .formatted(cluster.masters().getFirst().url(), file));
         Stream.of("MOOR_MASTER", Credential.VARIABLE)
-                .filter(name -> surroundings().variable(name).isPresent())
+                .filter(name -> invocation().variable(name).isPresent())
                 .forEach(name -> warn("%s overrides this connection. Unset it.".formatted(name)));
         return ExitCode.OK;
     }
@@ -77,7 +77,7 @@ public final class ConnectVerb extends Verb {
                     "Ask the operator for a new line from 'moor team add'.");
         }
         response.orFail("Cannot connect to the cluster.", "Retry in a moment.");
-        Credential.save(master, text, surroundings());
-        MasterSearch.rememberMembers(master, surroundings());
+        Credential.save(master, text, invocation());
+        MasterSearch.rememberMembers(master, invocation());
     }
 }

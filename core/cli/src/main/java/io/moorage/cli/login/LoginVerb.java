@@ -7,7 +7,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.protocol.api.LoginApi;
 import io.moorage.protocol.api.TokenApi;
@@ -44,8 +44,8 @@ public final class LoginVerb extends AskingVerb {
             description = "loopback port for the provider's redirect (default: any free port)")
     private int port;
 
-    public LoginVerb(Surroundings surroundings) {
-        super(surroundings);
+    public LoginVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -71,7 +71,7 @@ public final class LoginVerb extends AskingVerb {
                 throw FailedException.refused(FAILURE, "The master sent an invalid URL.", "Check --master.");
             }
             receiver.expect(start.state());
-            var err = surroundings().err();
+            var err = invocation().err();
             err.printf("Sign in at this address:%n%n  %s%n%n", start.url());
             if (noBrowser || !openBrowser(start.url())) {
                 err.println(
@@ -97,9 +97,9 @@ public final class LoginVerb extends AskingVerb {
 
     private boolean openBrowser(String url) {
         boolean desktop = Stream.of("DISPLAY", "WAYLAND_DISPLAY")
-                .anyMatch(name -> surroundings().variable(name).isPresent());
+                .anyMatch(name -> invocation().variable(name).isPresent());
         var system = System.getProperty("os.name");
-        var browser = surroundings().variable("BROWSER");
+        var browser = invocation().variable("BROWSER");
         List<String> command;
         if (browser.isPresent()) {
             command = List.of(browser.get(), url);
@@ -153,8 +153,8 @@ public final class LoginVerb extends AskingVerb {
 
     private void save(MasterClient master, TokenApi.CreatedToken created) {
         var signedIn = master.bearing(created.token());
-        Credential.save(signedIn, created.token(), surroundings());
-        MasterSearch.rememberMembers(signedIn, surroundings());
+        Credential.save(signedIn, created.token(), invocation());
+        MasterSearch.rememberMembers(signedIn, invocation());
         var token = created.details();
         answer(RecordWriter.write(token));
         say("Signed in as '%s' until %s, with %s access to %s."
@@ -163,7 +163,7 @@ public final class LoginVerb extends AskingVerb {
                         token.expiresAt().truncatedTo(ChronoUnit.SECONDS),
                         token.readOnly() ? "read-only" : "read-write",
                         token.roles().isEmpty() ? "all roles" : "'" + String.join("', '", token.roles()) + "'"));
-        if (surroundings().variable(Credential.VARIABLE).isPresent()) {
+        if (invocation().variable(Credential.VARIABLE).isPresent()) {
             warn("%s is set, and commands use it instead. Unset it.".formatted(Credential.VARIABLE));
         }
     }

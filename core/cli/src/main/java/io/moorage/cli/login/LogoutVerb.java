@@ -5,7 +5,7 @@ import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.protocol.api.LoginApi;
 import picocli.CommandLine.Command;
@@ -14,13 +14,13 @@ import picocli.CommandLine.Command;
 public final class LogoutVerb extends AskingVerb {
     private static final int UNAUTHORIZED = 401;
 
-    public LogoutVerb(Surroundings surroundings) {
-        super(surroundings);
+    public LogoutVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
     protected ExitCode run() {
-        if (surroundings().variable(Credential.VARIABLE).isPresent()) {
+        if (invocation().variable(Credential.VARIABLE).isPresent()) {
             throw FailedException.usage(
                     "Cannot sign out.",
                     "%s hides the saved token.".formatted(Credential.VARIABLE),
@@ -35,7 +35,7 @@ public final class LogoutVerb extends AskingVerb {
                 answer.orFail("Cannot sign out.", "The token is still valid and saved.");
             }
             revoked = answer.ok();
-            Credential.delete(token.get(), surroundings());
+            Credential.delete(token.get(), invocation());
         }
         answer(Json.object().put("revoked", revoked));
         say(revoked ? "Signed out." : "You were not signed in.");

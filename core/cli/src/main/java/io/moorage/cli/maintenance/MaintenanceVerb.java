@@ -5,7 +5,7 @@ import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
@@ -72,8 +72,8 @@ public final class MaintenanceVerb extends AskingVerb {
             description = "for schedule: JSON file that replaces the entire schedule")
     private Optional<Path> file = Optional.empty();
 
-    public MaintenanceVerb(Surroundings surroundings) {
-        super(surroundings);
+    public MaintenanceVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

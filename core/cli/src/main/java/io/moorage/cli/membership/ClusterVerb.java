@@ -8,7 +8,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.PinnedCluster;
 import io.moorage.cli.client.SavedConnection;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.ZooKeeperLookup;
 import io.moorage.cli.command.Ttl;
 import io.moorage.cli.command.Verb;
@@ -90,8 +90,8 @@ public final class ClusterVerb extends Verb {
                     + " example after its certificate has expired")
     private Optional<String> agent = Optional.empty();
 
-    public ClusterVerb(Surroundings surroundings) {
-        super(surroundings);
+    public ClusterVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -107,8 +107,8 @@ public final class ClusterVerb extends Verb {
 
     private Path secretFile() {
         return file.orElseGet(() -> action == Action.init
-                        ? surroundings().moorHome().resolve("cluster.secret")
-                        : SavedConnection.defaultSecret(surroundings()))
+                        ? invocation().moorHome().resolve("cluster.secret")
+                        : SavedConnection.defaultSecret(invocation()))
                 .toAbsolutePath()
                 .normalize();
     }
@@ -116,7 +116,7 @@ public final class ClusterVerb extends Verb {
     private ExitCode init() {
         try {
             var authority = Authority.of(ClusterSecret.create(secretFile()));
-            new Authorities(surroundings()).remember(authority.certificate());
+            new Authorities(invocation()).remember(authority.certificate());
             answer(Json.object()
                     .put("secret", secretFile().toString())
                     .put("fingerprint", Certificates.fingerprint(authority.certificate())));
@@ -169,7 +169,7 @@ public final class ClusterVerb extends Verb {
                 : MasterAddress.parseAll(named, "--master");
         var addresses = listed.stream().map(MasterAddress::authority).toList();
         var token = forAgent(JoinToken.of(Authority.of(secret), now().plus(life), uses, addresses));
-        if (!JoinTokenListing.add(new PinnedCluster(listed, token.fingerprint()), token.text(secret), surroundings())) {
+        if (!JoinTokenListing.add(new PinnedCluster(listed, token.fingerprint()), token.text(secret), invocation())) {
             warn(JoinTokenListing.UNLISTED);
         }
         answer(Json.object()
@@ -204,7 +204,7 @@ public final class ClusterVerb extends Verb {
                     "Pass the secret with --cluster-secret FILE, and check that its directory is writable.");
         }
         var certificate = Authority.of(secret()).certificate();
-        new Authorities(surroundings()).remember(certificate);
+        new Authorities(invocation()).remember(certificate);
         answer(Json.object().put("rotated", rotated).put("fingerprint", Certificates.fingerprint(certificate)));
         if (rotated) {
             say("Reissued the CA certificate of '%s'. Agents, tokens and the old certificate stay valid."
@@ -220,7 +220,7 @@ public final class ClusterVerb extends Verb {
 
     private ExitCode recoveryKey() {
         if (file.isEmpty()) {
-            var found = SavedConnection.readableSecrets(surroundings());
+            var found = SavedConnection.readableSecrets(invocation());
             file = found.stream().findFirst();
             found.stream()
                     .skip(1)

@@ -7,7 +7,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.text.Table;
@@ -53,8 +53,8 @@ public final class MastersVerb extends AskingVerb implements LossConfirmation.Fl
     @Option(names = "--yes", description = "with remove: " + LossConfirmation.YES)
     private boolean yes;
 
-    public MastersVerb(Surroundings surroundings) {
-        super(surroundings);
+    public MastersVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class MastersVerb extends AskingVerb implements LossConfirmation.Fl
         }
         for (var target : targets) {
             masters = change(client, target);
-            MasterSearch.rememberMembers(client, surroundings());
+            MasterSearch.rememberMembers(client, invocation());
         }
         print(masters);
         return ExitCode.OK;

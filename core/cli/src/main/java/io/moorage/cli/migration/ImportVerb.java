@@ -2,7 +2,7 @@ package io.moorage.cli.migration;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.migration.cutover.Direction;
 import io.moorage.cli.migration.cutover.JobMove;
@@ -84,8 +84,8 @@ public final class ImportVerb extends AskingVerb {
 
     private final List<HttpSource> opened = new ArrayList<>();
 
-    public ImportVerb(Surroundings surroundings) {
-        super(surroundings);
+    public ImportVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -152,7 +152,7 @@ public final class ImportVerb extends AskingVerb {
     }
 
     private SourceAccess access(String system) {
-        return new SourceAccess(system, surroundings(), authorities);
+        return new SourceAccess(system, invocation(), authorities);
     }
 
     private Api open(String url, SourceAccess access) {

@@ -8,7 +8,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.workload.kind.KindClient;
@@ -55,8 +55,8 @@ public final class RebalanceVerb extends AskingVerb {
 
     private String kind = "";
 
-    public RebalanceVerb(Surroundings surroundings) {
-        super(surroundings);
+    public RebalanceVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

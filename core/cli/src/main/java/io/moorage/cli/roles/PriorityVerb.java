@@ -1,7 +1,7 @@
 package io.moorage.cli.roles;
 
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.Table;
 import io.moorage.protocol.api.RoleApi;
 import java.util.Optional;
@@ -39,8 +39,8 @@ public final class PriorityVerb extends RoleVerb {
             description = "allow this role's tasks to be preempted for another role's guarantee or fair share")
     private boolean preemptible;
 
-    public PriorityVerb(Surroundings surroundings) {
-        super(surroundings, "priority");
+    public PriorityVerb(Invocation invocation) {
+        super(invocation, "priority");
     }
 
     @Override

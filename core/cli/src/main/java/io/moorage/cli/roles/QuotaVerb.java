@@ -1,7 +1,7 @@
 package io.moorage.cli.roles;
 
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.Table;
 import io.moorage.protocol.api.RoleApi;
 import java.util.LinkedHashMap;
@@ -57,8 +57,8 @@ public final class QuotaVerb extends RoleVerb {
                     "for set: apply even if guarantees exceed cluster capacity or the role is already over the limit")
     private boolean force;
 
-    public QuotaVerb(Surroundings surroundings) {
-        super(surroundings, "quota");
+    public QuotaVerb(Invocation invocation) {
+        super(invocation, "quota");
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.codec.ResourceText;
 import io.moorage.protocol.api.VolumeApi;
@@ -31,8 +31,8 @@ public abstract class ReserveVerb extends AskingVerb {
     @Parameters(index = "2", paramLabel = "RESOURCES", description = "such as 'cpus:2;mem:1024;disk:500'")
     private String resources = "";
 
-    ReserveVerb(Surroundings surroundings) {
-        super(surroundings);
+    ReserveVerb(Invocation invocation) {
+        super(invocation);
     }
 
     /** As the API calls it. */
@@ -74,8 +74,8 @@ public abstract class ReserveVerb extends AskingVerb {
 
     @Command(name = "reserve", description = "Reserve an agent's resources for a role.")
     public static final class Reserve extends ReserveVerb {
-        public Reserve(Surroundings surroundings) {
-            super(surroundings);
+        public Reserve(Invocation invocation) {
+            super(invocation);
         }
 
         @Override
@@ -123,8 +123,8 @@ public abstract class ReserveVerb extends AskingVerb {
             name = "unreserve",
             description = "Release reserved resources to their previous role or the unreserved pool.")
     public static final class Unreserve extends ReserveVerb {
-        public Unreserve(Surroundings surroundings) {
-            super(surroundings);
+        public Unreserve(Invocation invocation) {
+            super(invocation);
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.moorage.cli.roles;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
@@ -39,7 +39,7 @@ public final class ResourceVerb extends AskingVerb {
     @Parameters(index = "2", arity = "0..1", paramLabel = "TOTAL", description = "how much all tasks may hold together")
     private Optional<Double> total = Optional.empty();
 
-    public ResourceVerb(Surroundings context) {
+    public ResourceVerb(Invocation context) {
         super(context);
     }
 

@@ -2,7 +2,7 @@ package io.moorage.cli.roles;
 
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.protocol.Operation;
 import java.util.Optional;
@@ -15,8 +15,8 @@ abstract class RoleVerb extends AskingVerb {
     @Parameters(index = "1", arity = "0..1", paramLabel = "ROLE", description = "role name; includes its descendants")
     private Optional<String> role = Optional.empty();
 
-    RoleVerb(Surroundings surroundings, String name) {
-        super(surroundings);
+    RoleVerb(Invocation invocation, String name) {
+        super(invocation);
         this.name = name;
     }
 

@@ -2,7 +2,7 @@ package io.moorage.cli.roles;
 
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
@@ -24,8 +24,8 @@ public final class SharesVerb extends AskingVerb {
     @Option(names = "--limit", paramLabel = "COUNT", description = "rows of each table (default: ${DEFAULT-VALUE})")
     private int limit = 20;
 
-    public SharesVerb(Surroundings surroundings) {
-        super(surroundings);
+    public SharesVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.moorage.cli.roles;
 
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.Table;
 import io.moorage.protocol.api.RoleApi;
 import java.util.Optional;
@@ -32,8 +32,8 @@ public final class WeightVerb extends RoleVerb {
             description = "a positive number; 1 restores the default")
     private Optional<Double> weight = Optional.empty();
 
-    public WeightVerb(Surroundings surroundings) {
-        super(surroundings, "weight");
+    public WeightVerb(Invocation invocation) {
+        super(invocation, "weight");
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.TerminalText;
@@ -82,8 +82,8 @@ public final class SecretVerb extends AskingVerb {
     @Option(names = "--raw", description = "keep the newline at the end of a one-line value")
     private boolean raw;
 
-    public SecretVerb(Surroundings surroundings) {
-        super(surroundings);
+    public SecretVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.client.ExecSession;
@@ -67,15 +67,15 @@ public final class ExecVerb extends AskingVerb {
     private Optional<Sandbox> task = Optional.empty();
     private int commandExitCode;
 
-    public ExecVerb(Surroundings surroundings) {
-        super(surroundings);
+    public ExecVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
     protected ExitCode run() throws InterruptedException {
         var master = master();
         var session = new ExecSession(command, environment, interactive, tty);
-        commandExitCode = session.run(surroundings(), master, () -> {
+        commandExitCode = session.run(invocation(), master, () -> {
             var found = runningTask(
                     this, new WorkloadResolver(master).find(id), "Cannot run the command in '%s'.".formatted(id));
             task = Optional.of(new Sandbox(

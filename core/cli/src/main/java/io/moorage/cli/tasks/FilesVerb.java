@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.ControlCharacters;
@@ -49,8 +49,8 @@ public final class FilesVerb extends AskingVerb {
             description = "copy to this new path, or into this existing directory; nothing is overwritten")
     private Optional<Path> target = Optional.empty();
 
-    public FilesVerb(Surroundings surroundings) {
-        super(surroundings);
+    public FilesVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

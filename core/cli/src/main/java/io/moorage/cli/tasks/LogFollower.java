@@ -46,7 +46,7 @@ final class LogFollower {
 
     /** Follows the tasks that were added. {@code open} returns the logs of a later task. */
     void follow(Function<Sandbox, List<LogTail>> open) throws InterruptedException {
-        for (int polls = 0; !verb.surroundings().out().checkError(); polls++) {
+        for (int polls = 0; !verb.invocation().out().checkError(); polls++) {
             boolean refresh = polls % POLLS_PER_REFRESH == 0;
             var added = refresh ? outage.bridge(this::refresh) : List.<Sandbox>of();
             tasks.removeIf(Followed::poll);

@@ -3,7 +3,7 @@ package io.moorage.cli.tasks;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Since;
 import io.moorage.cli.tasks.client.Sandbox;
@@ -85,8 +85,8 @@ public final class LogsVerb extends AskingVerb {
     private boolean terminal;
     private Optional<Instant> from = Optional.empty();
 
-    public LogsVerb(Surroundings surroundings) {
-        super(surroundings);
+    public LogsVerb(Invocation invocation) {
+        super(invocation);
     }
 
     /** Leaves task output unchanged in a pipe, and keeps its colors in a terminal. */
@@ -203,7 +203,7 @@ public final class LogsVerb extends AskingVerb {
         var log = logs().getFirst();
         try (var in = sandbox.file(log, this::warn)
                 .from(start(sandbox, marks(sandbox)).applyAsLong(log))) {
-            TerminalText.copy(in, surroundings().out());
+            TerminalText.copy(in, invocation().out());
         } catch (IOException over) {
             throw sandbox.interrupted(over);
         }

@@ -3,7 +3,7 @@ package io.moorage.cli.tasks;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.protocol.api.MetricsApi;
@@ -22,8 +22,8 @@ public final class MetricsVerb extends AskingVerb {
     @Option(names = "--role", paramLabel = "ROLE", description = "only this role and its sub-roles")
     private String role = "";
 
-    public MetricsVerb(Surroundings surroundings) {
-        super(surroundings);
+    public MetricsVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.PortForward;
 import io.moorage.cli.workload.WorkloadResolver;
@@ -40,8 +40,8 @@ public final class PortForwardVerb extends AskingVerb {
                     "a port of the task: its number, its name, or PORT0 for the first; LOCAL is the same number by default, and 0 picks a free one")
     private List<String> ports = new ArrayList<>();
 
-    public PortForwardVerb(Surroundings surroundings) {
-        super(surroundings);
+    public PortForwardVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

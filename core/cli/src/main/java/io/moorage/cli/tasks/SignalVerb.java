@@ -5,7 +5,7 @@ import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.workload.WorkloadResolver;
@@ -24,8 +24,8 @@ public final class SignalVerb extends AskingVerb {
     @Parameters(index = "1", paramLabel = "SIGNAL", description = "a name such as HUP or SIGUSR1, or a number")
     private String signal = "";
 
-    public SignalVerb(Surroundings surroundings) {
-        super(surroundings);
+    public SignalVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

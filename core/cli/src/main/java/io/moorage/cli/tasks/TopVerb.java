@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.traffic.RequestFigures;
 import io.moorage.cli.usage.UsageQueryVerb;
@@ -42,8 +42,8 @@ public final class TopVerb extends UsageQueryVerb {
     @Option(names = "--agent", paramLabel = "AGENT", description = "only this agent: ID, ID suffix (A1) or hostname")
     private Optional<String> agent = Optional.empty();
 
-    public TopVerb(Surroundings surroundings) {
-        super(surroundings);
+    public TopVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

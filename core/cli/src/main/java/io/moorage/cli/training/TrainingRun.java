@@ -5,7 +5,7 @@ import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -31,36 +31,36 @@ public final class TrainingRun {
 
     /** Takes the URLs of the stand-in. */
     public static void main(String[] urls) throws IOException {
-        var surroundings = Surroundings.ofThisProcess();
-        var failed = run(surroundings, List.of(urls));
+        var invocation = Invocation.ofThisProcess();
+        var failed = run(invocation, List.of(urls));
         if (!failed.isEmpty()) {
             throw new IllegalStateException("Commands failed: " + failed);
         }
         // The start and the exit of a command have classes of their own. The cache counts as used, because it is not
         // empty.
         System.setProperty(
-                "moorage.cache.client", surroundings.home().resolve("web.yaml").toString());
+                "moorage.cache.client", invocation.home().resolve("web.yaml").toString());
         Moor.main(new String[] {"ps"});
     }
 
     /** Returns the commands that failed. */
-    static List<String> run(Surroundings surroundings, List<String> urls) throws IOException {
-        var file = Files.writeString(surroundings.home().resolve("web.yaml"), "id: web\ncmd: sleep 60\ncpus: 0.2\n");
-        var directory = Files.createDirectories(surroundings.home().resolve("workdir"));
+    static List<String> run(Invocation invocation, List<String> urls) throws IOException {
+        var file = Files.writeString(invocation.home().resolve("web.yaml"), "id: web\ncmd: sleep 60\ncpus: 0.2\n");
+        var directory = Files.createDirectories(invocation.home().resolve("workdir"));
         Files.writeString(directory.resolve(".gitignore"), "*.log\n");
         var current = Files.writeString(
-                surroundings.home().resolve("native.yaml"),
+                invocation.home().resolve("native.yaml"),
                 "moorage: 1\nkind: service\nid: web\ncommand: sleep 60\nport: 80\nmem: 64MiB\n");
         var paths = Map.of("NATIVE", current.toString(), "FILE", file.toString(), "DIR", directory.toString());
         var failed = Stream.<String>builder();
         for (var url : urls) {
             var address = MasterAddress.parse(url, "the training run");
-            new CurrentMaster(address, surroundings.home()).write(surroundings);
-            Credential.save(new MasterClient(address, "the training run"), "training", surroundings);
+            new CurrentMaster(address, invocation.home()).write(invocation);
+            Credential.save(new MasterClient(address, "the training run"), "training", invocation);
             for (var command :
                     Stream.concat(COMMANDS.stream(), Stream.of("ps -m " + url)).toList()) {
                 var words = Stream.of(command.split(" ")).map(word -> paths.getOrDefault(word, word));
-                if (Moor.run(surroundings, words.toArray(String[]::new)) != 0) {
+                if (Moor.run(invocation, words.toArray(String[]::new)) != 0) {
                     failed.add(command);
                 }
             }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,8 +28,8 @@ public abstract class UsageQueryVerb extends AskingVerb {
     @Option(names = "--json", description = "the same as --output json")
     private boolean json;
 
-    protected UsageQueryVerb(Surroundings surroundings) {
-        super(surroundings);
+    protected UsageQueryVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.Words;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,8 +49,8 @@ public final class UsageVerb extends UsageQueryVerb {
     @Option(names = "--csv", description = "print all rows as CSV")
     private boolean csv;
 
-    public UsageVerb(Surroundings surroundings) {
-        super(surroundings);
+    public UsageVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

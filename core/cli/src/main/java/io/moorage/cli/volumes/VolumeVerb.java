@@ -4,7 +4,7 @@ import io.moorage.cli.agents.AgentResources;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.text.Words;
@@ -103,8 +103,8 @@ public final class VolumeVerb extends AskingVerb implements LossConfirmation.Fla
     @Mixin
     private NamedVolumeOptions named = new NamedVolumeOptions();
 
-    public VolumeVerb(Surroundings surroundings) {
-        super(surroundings);
+    public VolumeVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

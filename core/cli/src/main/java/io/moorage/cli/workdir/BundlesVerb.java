@@ -3,7 +3,7 @@ package io.moorage.cli.workdir;
 import io.moorage.api.bundle.StoredImage;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.protocol.api.BundleApi;
@@ -23,8 +23,8 @@ public final class BundlesVerb extends AskingVerb {
     @Option(names = "--force", description = "with --remove: also if it is in use; new tasks that need it then fail")
     private boolean force;
 
-    public BundlesVerb(Surroundings surroundings) {
-        super(surroundings);
+    public BundlesVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class LocalBundle {
                 directory,
                 ".moorignore",
                 () -> DirectoryScan.of(
-                        directory, omitted, verb.surroundings().environment(), Instant.now(), verb::warn));
+                        directory, omitted, verb.invocation().environment(), Instant.now(), verb::warn));
     }
 
     /** Reads the selected parts of a directory. */
@@ -77,7 +77,7 @@ public final class LocalBundle {
                 master,
                 selection.root(),
                 ".moorignore",
-                () -> DirectoryScan.of(selection, verb.surroundings().environment(), Instant.now(), verb::warn));
+                () -> DirectoryScan.of(selection, verb.invocation().environment(), Instant.now(), verb::warn));
     }
 
     /** Returns the bundle of one file, which has the name {@link #FILE} there. */
@@ -106,7 +106,7 @@ public final class LocalBundle {
                     failure, "It does not exist, or is not a directory.", "Name a local directory, such as '.'.");
         }
         limits = readLimits(master, failure);
-        cache = new DigestCache(verb.surroundings().moorHome(), directory);
+        cache = new DigestCache(verb.invocation().moorHome(), directory);
         try {
             var entries = scan.entries();
             checkSize(entries);
@@ -115,7 +115,7 @@ public final class LocalBundle {
             throw unreadable(e);
         }
         try (var progress = new Progress(
-                verb.surroundings().err(),
+                verb.invocation().err(),
                 "Reading",
                 segments.stream().mapToLong(Segment::bytes).sum())) {
             parts = inParallel(segments.stream()
@@ -182,13 +182,13 @@ public final class LocalBundle {
                 .mapToLong(BundleManifest.Part::size)
                 .sum();
         if (bytes >= ANNOUNCED_BYTES) {
-            verb.surroundings().err().println("Uploading %s.".formatted(size(bytes)));
+            verb.invocation().err().println("Uploading %s.".formatted(size(bytes)));
         }
         if (bytes >= NativeCrypto.WORTHWHILE_BYTES) {
             master.prepareForTransfer();
         }
         var uploader = new PartUploader(master, role);
-        try (var progress = new Progress(verb.surroundings().err(), "Uploading", bytes)) {
+        try (var progress = new Progress(verb.invocation().err(), "Uploading", bytes)) {
             inParallel(IntStream.range(0, segments.size())
                     .boxed()
                     .flatMap(i -> IntStream.range(0, parts.get(i).size())

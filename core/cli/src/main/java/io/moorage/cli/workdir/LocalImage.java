@@ -51,9 +51,9 @@ public final class LocalImage {
     /** Sends the parts that the role lacks, unless this is a dry run. */
     public StoredImage upload(String role, boolean dryRun) throws InterruptedException {
         var architecture = masterArchitecture();
-        var docker = new LocalDocker(verb.surroundings().environment());
+        var docker = new LocalDocker(verb.invocation().environment());
         var cache =
-                new LayerCache(verb.surroundings().moorHome().resolve("cache").resolve("images"));
+                new LayerCache(verb.invocation().moorHome().resolve("cache").resolve("images"));
         try {
             var id = docker.imageId(name);
             try (var image = new EngineImage(id, cache, archive -> export(docker, id, archive))) {
@@ -75,7 +75,7 @@ public final class LocalImage {
     }
 
     private void export(LocalDocker docker, String id, Path archive) throws IOException, InterruptedException {
-        verb.surroundings().err().println("Exporting image '%s' from Docker.".formatted(name));
+        verb.invocation().err().println("Exporting image '%s' from Docker.".formatted(name));
         docker.save(id, archive);
     }
 
@@ -106,13 +106,13 @@ public final class LocalImage {
     private void report(long bytes, long totalBytes) {
         if (bytes == 0) {
             if (totalBytes >= ANNOUNCED_BYTES) {
-                verb.surroundings().err().println("Uploading %s.".formatted(LocalBundle.size(totalBytes)));
+                verb.invocation().err().println("Uploading %s.".formatted(LocalBundle.size(totalBytes)));
             }
             if (totalBytes >= NativeCrypto.WORTHWHILE_BYTES) {
                 master.prepareForTransfer();
             }
             progress.ifPresent(Progress::close);
-            progress = Optional.of(new Progress(verb.surroundings().err(), "Uploading", totalBytes));
+            progress = Optional.of(new Progress(verb.invocation().err(), "Uploading", totalBytes));
         } else {
             progress.orElseThrow().add(bytes - reported);
         }

@@ -4,7 +4,7 @@ import io.moorage.api.DataLoss;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.text.Table;
@@ -51,8 +51,8 @@ public final class StoreVerb extends AskingVerb implements LossConfirmation.Flag
             description = LossConfirmation.YES)
     private boolean yes;
 
-    public StoreVerb(Surroundings surroundings) {
-        super(surroundings);
+    public StoreVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -74,7 +74,7 @@ final class ApplicationName {
         try {
             return file.equals("-")
                     ? Optional.empty()
-                    : new Git(verb.surroundings().environment(), verb::warn).commit(Path.of(file));
+                    : new Git(verb.invocation().environment(), verb::warn).commit(Path.of(file));
         } catch (IOException noRegularFile) {
             return Optional.empty();
         }
@@ -92,7 +92,7 @@ final class ApplicationName {
     /** Returns the name that a directory has in every clone of its repository, or else its host and path. */
     static String origin(AskingVerb verb, Path directory) {
         try {
-            var origin = new Git(verb.surroundings().environment(), verb::warn).origin(directory);
+            var origin = new Git(verb.invocation().environment(), verb::warn).origin(directory);
             if (!origin.startsWith("/") && !origin.equals(directory.toRealPath().toString())) {
                 return origin;
             }

@@ -115,7 +115,7 @@ final class ApplicationRun {
         var children = PartResults.byKey(kind.find(id).stream()
                 .flatMap(report -> report.json().path("children").valueStream()));
         var defined = parts.stream().map(PartResults.Part::key).collect(Collectors.toSet());
-        var task = verb.surroundings().variable("MESOS_TASK_ID").orElse("");
+        var task = verb.invocation().variable("MESOS_TASK_ID").orElse("");
         return children.keySet().stream()
                 .filter(key -> !defined.contains(key))
                 .map(PartResults::idOf)

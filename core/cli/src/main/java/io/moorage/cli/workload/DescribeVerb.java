@@ -6,7 +6,7 @@ import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.usage.OversizedHint;
@@ -30,8 +30,8 @@ public final class DescribeVerb extends AskingVerb {
             description = "ID of a workload or task, KIND:ID, or an agent's ID, ID suffix (A1) or hostname")
     private String id = "";
 
-    public DescribeVerb(Surroundings surroundings) {
-        super(surroundings);
+    public DescribeVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

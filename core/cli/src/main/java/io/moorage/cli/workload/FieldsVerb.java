@@ -6,7 +6,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.importers.FieldDescriptions;
 import io.moorage.workload.format.FieldTable;
@@ -69,8 +69,8 @@ public final class FieldsVerb extends AskingVerb {
     @Option(names = "--older", description = "describe the older syntax, which has no line 'moorage: 1'")
     private boolean older;
 
-    public FieldsVerb(Surroundings surroundings) {
-        super(surroundings);
+    public FieldsVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.moorage.cli.workload;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.kind.Actions;
 import io.moorage.cli.workload.kind.ChangeOptions;
@@ -20,8 +20,8 @@ public final class KillVerb extends AskingVerb {
     @Option(names = "--yes", description = "accept the consequence, if the kind names one")
     private boolean yes;
 
-    public KillVerb(Surroundings surroundings) {
-        super(surroundings);
+    public KillVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

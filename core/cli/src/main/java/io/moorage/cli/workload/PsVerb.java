@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.tasks.client.PastTasks;
@@ -41,8 +41,8 @@ public final class PsVerb extends AskingVerb {
     @Mixin
     private HistoryOptions history = new HistoryOptions();
 
-    public PsVerb(Surroundings surroundings) {
-        super(surroundings);
+    public PsVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.moorage.cli.workload;
 
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.volumes.VolumeCommands;
@@ -36,8 +36,8 @@ public final class RmVerb extends AskingVerb implements LossConfirmation.Flag {
                     "do not wait for an engine's workers; give up on a stopping node pool whose provider cannot list its machines")
     private boolean force;
 
-    public RmVerb(Surroundings surroundings) {
-        super(surroundings);
+    public RmVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Outage;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
@@ -132,8 +132,8 @@ public final class RunVerb extends AskingVerb {
     private Optional<Map<String, String>> values = Optional.empty();
     private Optional<Runnable> beforeSubmission = Optional.empty();
 
-    public RunVerb(Surroundings surroundings) {
-        super(surroundings);
+    public RunVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -195,7 +195,7 @@ public final class RunVerb extends AskingVerb {
     @Override
     public void say(String line) {
         if (printRequest) {
-            surroundings().err().println(printable(line));
+            invocation().err().println(printable(line));
         } else {
             super.say(line);
         }
@@ -346,7 +346,7 @@ public final class RunVerb extends AskingVerb {
 
     private ExitCode print(JsonNode request) {
         storeSecrets();
-        surroundings().out().println(PrintedRequest.text(request));
+        invocation().out().println(PrintedRequest.text(request));
         return ExitCode.OK;
     }
 
@@ -414,7 +414,7 @@ public final class RunVerb extends AskingVerb {
         definitions.stream()
                 .filter(definition -> definition.has(Definition.Trait.PASSES_VARIABLES))
                 .forEach(definition ->
-                        PassedVariables.expand(definition.json(), surroundings().environment(), this::warn));
+                        PassedVariables.expand(definition.json(), invocation().environment(), this::warn));
     }
 
     private void warnOfHosts(List<Definition> definitions) {
@@ -430,7 +430,7 @@ public final class RunVerb extends AskingVerb {
     }
 
     private Optional<Duration> watchTime() {
-        return watch.or(() -> surroundings().variable("MOOR_WATCH"))
+        return watch.or(() -> invocation().variable("MOOR_WATCH"))
                 .map(text -> Words.parsedDuration(text)
                         .orElseThrow(() -> FailedException.usage(
                                 "Invalid value for --watch or MOOR_WATCH: '%s'.".formatted(text),

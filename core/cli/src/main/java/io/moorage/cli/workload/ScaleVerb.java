@@ -2,7 +2,7 @@ package io.moorage.cli.workload;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import java.util.Optional;
@@ -21,8 +21,8 @@ public final class ScaleVerb extends AskingVerb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    public ScaleVerb(Surroundings surroundings) {
-        super(surroundings);
+    public ScaleVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

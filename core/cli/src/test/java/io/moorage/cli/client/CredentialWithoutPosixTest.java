@@ -17,7 +17,7 @@ class CredentialWithoutPosixTest {
     @Test
     void shouldSaveAToken(@TempDir Path directory) throws IOException {
         try (var zip = FileSystems.newFileSystem(directory.resolve("home.zip"), Map.of("create", "true"))) {
-            var user = new Surroundings(
+            var user = new Invocation(
                     System.out, System.err, Map.of(), zip.getPath("/"), InstantSource.system(), List.of());
 
             var file = Credential.save(new MasterClient(new MasterAddress("master", 5050), "test"), "sesame", user);

@@ -180,7 +180,7 @@ class MasterSearchTest {
         "[::1]:5050, secret, http://[::1]:5050"
     })
     void shouldUseTlsForATokenToAnotherHostUnlessToldOtherwise(String given, String token, String url) {
-        var user = surroundings(home.resolve("new"), Map.of("MOOR_TOKEN", token));
+        var user = invocation(home.resolve("new"), Map.of("MOOR_TOKEN", token));
 
         var client = MasterSearch.find(Optional.of(given), user);
 
@@ -191,7 +191,7 @@ class MasterSearchTest {
     /** No connection is made. */
     @Test
     void shouldNotPassATokenOnToAListedMasterThatProvesNothing() {
-        var user = surroundings(home, Map.of());
+        var user = invocation(home, Map.of());
         var tunnel = new MasterClient(new MasterAddress("127.0.0.1", 5050, false), "--master", Optional.of("saved"));
 
         assertThat(MemberMetrics.client(tunnel, "192.0.2.1:5050", user).token()).isEmpty();
@@ -203,7 +203,7 @@ class MasterSearchTest {
         login();
 
         var client = MemberMetrics.client(
-                find("https://" + first.address()), "192.0.2.1:5050", surroundings(home, Map.of()));
+                find("https://" + first.address()), "192.0.2.1:5050", invocation(home, Map.of()));
 
         assertThat(client.token()).contains("saved");
         assertThat(client.address().secure()).isTrue();
@@ -225,11 +225,11 @@ class MasterSearchTest {
             var address = Optional.of(zooKeeper.address());
             var stranger = home.resolve("new");
             var variable = Map.of("MOOR_TOKEN", "secret");
-            assertThatThrownBy(() -> MasterSearch.find(address, surroundings(stranger, variable)))
+            assertThatThrownBy(() -> MasterSearch.find(address, invocation(stranger, variable)))
                     .hasMessageContaining("Cannot verify");
-            new Authorities(surroundings(stranger, variable))
+            new Authorities(invocation(stranger, variable))
                     .remember(theirs.authority().certificate());
-            assertThatThrownBy(() -> MasterSearch.find(address, surroundings(stranger, variable))
+            assertThatThrownBy(() -> MasterSearch.find(address, invocation(stranger, variable))
                             .get("/"))
                     .isInstanceOf(FailedException.class);
             assertThat(first.tokens).isEmpty();
@@ -245,14 +245,14 @@ class MasterSearchTest {
                 var node = zooKeeper.contend(LocalZooKeeper.node("a", 1, false, first.port))) {
             var address = Optional.of(zooKeeper.address("ann:hidden"));
             var refusal = "Cannot use the master %s, which '%s' names.".formatted(first.address(), zooKeeper.address());
-            var anonymous = MasterSearch.find(address, surroundings(home.resolve("new"), Map.of()));
+            var anonymous = MasterSearch.find(address, invocation(home.resolve("new"), Map.of()));
 
             assertThat(anonymous.address().url()).isEqualTo("http://" + first.address());
             assertThatThrownBy(() -> anonymous.bearing("owner")).hasMessage(refusal);
             assertThatThrownBy(anonymous::expectingToken).hasMessage(refusal);
             assertThatThrownBy(() -> find(address.get())).hasMessage(refusal);
             assertThatThrownBy(() ->
-                            MasterSearch.find(address, surroundings(home.resolve("new"), Map.of("MOOR_TOKEN", "t"))))
+                            MasterSearch.find(address, invocation(home.resolve("new"), Map.of("MOOR_TOKEN", "t"))))
                     .hasMessage(refusal);
         }
     }
@@ -269,17 +269,17 @@ class MasterSearchTest {
     }
 
     private RotatingMasters proxy() {
-        var user = surroundings(home, Map.of());
+        var user = invocation(home, Map.of());
         return RotatingMasters.following(
                 new LearnedMasters(MasterSearch.all(Optional.of("https://" + first.address()), user), user));
     }
 
     private void login() {
-        Credential.save(find("https://" + first.address()), "saved", surroundings(home, Map.of()));
+        Credential.save(find("https://" + first.address()), "saved", invocation(home, Map.of()));
     }
 
     private MasterClient find(String address) {
-        return MasterSearch.find(Optional.of(address), surroundings(home, Map.of()));
+        return MasterSearch.find(Optional.of(address), invocation(home, Map.of()));
     }
 
     private TlsMaster member(MasterTrust trust) throws Exception {
@@ -290,11 +290,11 @@ class MasterSearchTest {
 
     private MasterTrust trusted(String name) throws IOException {
         var trust = new MasterTrust(ClusterSecret.create(home.resolve(name)), List.of(), InstantSource.system());
-        new Authorities(surroundings(home, Map.of())).remember(trust.authority().certificate());
+        new Authorities(invocation(home, Map.of())).remember(trust.authority().certificate());
         return trust;
     }
 
-    private static Surroundings surroundings(Path home, Map<String, String> environment) {
-        return new Surroundings(System.out, System.err, environment, home, InstantSource.system(), List.of());
+    private static Invocation invocation(Path home, Map<String, String> environment) {
+        return new Invocation(System.out, System.err, environment, home, InstantSource.system(), List.of());
     }
 }

@@ -2,7 +2,7 @@ package io.moorage.cli.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,7 @@ class TrainingRunTest {
     void shouldCompleteEveryCommandAgainstTheStandInWithAndWithoutTls(@TempDir Path home) throws Exception {
         // given
         var errors = new ByteArrayOutputStream();
-        var surroundings = new Surroundings(
+        var invocation = new Invocation(
                 new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
                 new PrintStream(errors, true, StandardCharsets.UTF_8),
                 Map.of(),
@@ -30,7 +30,7 @@ class TrainingRunTest {
 
         try (var master = new StandInMaster(home)) {
             // when
-            var failed = TrainingRun.run(surroundings, master.urls());
+            var failed = TrainingRun.run(invocation, master.urls());
 
             // then
             assertThat(failed).as(errors.toString(StandardCharsets.UTF_8)).isEmpty();

@@ -3,7 +3,7 @@ package io.moorage.replay.cli;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Since;
@@ -74,8 +74,8 @@ public final class RehearseVerb extends AskingVerb {
     @Mixin
     private ChangeOptions changes = new ChangeOptions();
 
-    public RehearseVerb(Surroundings surroundings) {
-        super(surroundings);
+    public RehearseVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class RehearseVerb extends AskingVerb {
                         html.get(),
                         HtmlPage.of(
                                 comparison,
-                                "moor " + String.join(" ", surroundings().arguments())));
+                                "moor " + String.join(" ", invocation().arguments())));
                 say("\nWrote '%s'.".formatted(html.get()));
             }
             return ExitCode.OK;
@@ -162,7 +162,7 @@ public final class RehearseVerb extends AskingVerb {
         var baseline = unchanged.replay();
         var fewest = Optional.of(scenario)
                 .filter(any -> fewestAgents)
-                .map(start -> FewestAgents.find(start, baseline, surroundings().err()::println)
+                .map(start -> FewestAgents.find(start, baseline, invocation().err()::println)
                         .orElseThrow(() -> new ReplayException("Even twice the agents do not give the same waits.")));
         var recorded = Optional.of(history).filter(History::isRecorded).map(Outcome::recorded);
         var trust = Fidelity.of(unchanged, recorded, baseline);

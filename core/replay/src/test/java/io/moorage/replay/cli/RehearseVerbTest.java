@@ -5,7 +5,7 @@ import static org.assertj.core.data.Offset.offset;
 
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.replay.history.HistoryFile;
 import io.moorage.replay.rehearsal.Histories;
 import java.io.ByteArrayOutputStream;
@@ -53,7 +53,7 @@ class RehearseVerbTest {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         code = Moor.run(
-                new Surroundings(out, out, Map.of(), directory, InstantSource.system(), List.of()),
+                new Invocation(out, out, Map.of(), directory, InstantSource.system(), List.of()),
                 ("rehearse --from " + arguments).replace("./", directory + "/").split(" ", -1));
         return bytes.toString(StandardCharsets.UTF_8);
     }

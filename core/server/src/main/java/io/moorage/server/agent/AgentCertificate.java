@@ -3,7 +3,7 @@ package io.moorage.server.agent;
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.codec.DiskFiles;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
@@ -49,9 +49,9 @@ public final class AgentCertificate {
     }
 
     /** By a token from another host; one that joined that cluster before keeps what it has. Gives the masters. */
-    public List<MasterAddress> join(Surroundings surroundings, String text, List<String> ownHosts)
+    public List<MasterAddress> join(Invocation invocation, String text, List<String> ownHosts)
             throws InterruptedException {
-        var joining = new Joining(surroundings, text);
+        var joining = new Joining(invocation, text);
         var token = joining.token();
         var known = read();
         if (known.isPresent()
@@ -73,7 +73,7 @@ public final class AgentCertificate {
             // A valid certificate may be one that the master rejects, but a repeated command needs no second one.
             boolean readmits = token.agent().isPresent()
                     && !(Files.exists(used) && Files.readString(used).equals(token.id()));
-            var now = surroundings.clock().instant();
+            var now = invocation.clock().instant();
             // A service that repeats its first command has a spent token, but the masters may renew its certificate.
             var kept = known.filter(held -> held.expires().isAfter(now)
                     || !token.expires().isAfter(now)
@@ -119,10 +119,10 @@ public final class AgentCertificate {
     }
 
     /** On a master's own host, where the secret is: the agent needs no token. */
-    public Optional<Path> madeFrom(Path secret, Surroundings surroundings) {
+    public Optional<Path> madeFrom(Path secret, Invocation invocation) {
         try {
             var authority = Authority.of(ClusterSecret.read(secret));
-            Instant now = surroundings.clock().instant();
+            Instant now = invocation.clock().instant();
             var previous = read();
             var known = previous.filter(held -> held.authority()
                     .getPublicKey()
@@ -135,7 +135,7 @@ public final class AgentCertificate {
                                 () -> new Peer(PeerRole.AGENT, UUID.randomUUID().toString()));
                 var certificate = authority.issue(key.getPublic(), peer, List.of(), now);
                 new Identity(key.getPrivate(), certificate, authority.certificate()).write(file());
-                new Authorities(surroundings).remember(authority.certificate());
+                new Authorities(invocation).remember(authority.certificate());
             }
             return Optional.of(file());
         } catch (IOException broken) {

@@ -40,7 +40,7 @@ import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.tenancy.HostGrants;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.codec.ResourceText;
 import io.moorage.endpoints.ProcessLog;
@@ -171,7 +171,7 @@ public final class AgentPart {
 
     /** Starts the agent, which then owns the runtimes. */
     public Agent start(
-            Surroundings surroundings,
+            Invocation invocation,
             String hostname,
             Resources resources,
             AgentMasters masters,
@@ -183,7 +183,7 @@ public final class AgentPart {
         environment.put("LANG", System.getenv().getOrDefault("LANG", "C.UTF-8"));
         environment.put("JAVA_HOME", flags.taskJavaHome().toString());
         MasterAddress http = flags.http();
-        Optional<Path> identity = identity(surroundings, flags, data);
+        Optional<Path> identity = identity(invocation, flags, data);
         var settings = new AgentSettings(
                 data,
                 data.resolve("work"),
@@ -209,11 +209,11 @@ public final class AgentPart {
         var plugins = host.plugins();
         var names = host.names();
         var shipped = flags.reclaim()
-                ? shippedPlugin(surroundings, ReclaimExtensions.DEFAULT_PLUGIN)
+                ? shippedPlugin(invocation, ReclaimExtensions.DEFAULT_PLUGIN)
                 : Optional.<PluginZip>empty();
         var builtIn = new ArrayList<>(shipped.stream().toList());
         if (flags.firewall() && identity.isPresent() && users.switches() && AgentFirewall.isPossible()) {
-            shippedPlugin(surroundings, PortFilter.PLUGIN).ifPresent(builtIn::add);
+            shippedPlugin(invocation, PortFilter.PLUGIN).ifPresent(builtIn::add);
         }
         ReclaimHost reclaim = new HostReclaim(
                 new ReclaimSupport(host.cgroups(), host.docker()), extensions.reclaim(), shipped.isPresent());
@@ -271,8 +271,8 @@ public final class AgentPart {
         }
     }
 
-    private static Optional<PluginZip> shippedPlugin(Surroundings surroundings, String id) {
-        var file = BundledPlugins.directories(surroundings).stream()
+    private static Optional<PluginZip> shippedPlugin(Invocation invocation, String id) {
+        var file = BundledPlugins.directories(invocation).stream()
                 .map(directory -> directory.resolve("agent/" + id + ".zip"))
                 .filter(Files::isRegularFile)
                 .findFirst();
@@ -294,10 +294,10 @@ public final class AgentPart {
                                         || fileUpdates.refresher().uses(withdrawal.service(), address));
     }
 
-    private static Optional<Path> identity(Surroundings surroundings, AgentFlags flags, Path data) {
+    private static Optional<Path> identity(Invocation invocation, AgentFlags flags, Path data) {
         var certificate = new AgentCertificate(data);
         return flags.clusterSecret().isPresent()
-                ? certificate.madeFrom(flags.clusterSecret().get(), surroundings)
+                ? certificate.madeFrom(flags.clusterSecret().get(), invocation)
                 : certificate.present();
     }
 

@@ -3,7 +3,7 @@ package io.moorage.server.agent;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.server.mesos.MesosArguments;
 import io.moorage.server.options.DomainOption;
 import io.moorage.server.options.HostAddress;
@@ -112,13 +112,13 @@ public final class AgentVerb extends HostVerb {
     @Mixin
     private DomainOption domain = new DomainOption();
 
-    public AgentVerb(Surroundings surroundings) {
-        super(surroundings);
+    public AgentVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
     public String[] prepare(CommandLine command, String... args) {
-        return super.prepare(command, MesosArguments.translate(surroundings(), args));
+        return super.prepare(command, MesosArguments.translate(invocation(), args));
     }
 
     @Override
@@ -131,7 +131,7 @@ public final class AgentVerb extends HostVerb {
                     "moor agent join TOKEN --no-start");
         }
         var dialled = masters();
-        var meshAddress = mesh.address(data(), dialled, clusterSecret, surroundings());
+        var meshAddress = mesh.address(data(), dialled, clusterSecret, invocation());
         if (noStart) {
             answer(Json.object().put("data", data().toString()));
             say("Joined the cluster; the agent's certificate is in '%s'.".formatted(data()));
@@ -142,7 +142,7 @@ public final class AgentVerb extends HostVerb {
                 address, options.ip().orElse("127.0.0.1"), MeshOption.ips(dialled.listed()), data()));
         meshAddress.map(MeshAddress::ip).ifPresent(options::publishAt);
         var agent = RunningAgent.start(
-                surroundings(),
+                invocation(),
                 options.flags(
                         address(http),
                         insecureListen(),
@@ -158,8 +158,8 @@ public final class AgentVerb extends HostVerb {
         Signals.handle("USR1", agent.agent()::unregister);
         answerLine(Json.object().put("port", agent.port()).put("data", data().toString()));
         say("Agent listening on port %d, connecting to %s; data in '%s'.".formatted(agent.port(), dialled, data()));
-        StartCache.makeUnlessUsed(surroundings());
-        Stopping.onSignal(agent, agent.ended(), surroundings(), agent::farewell);
+        StartCache.makeUnlessUsed(invocation());
+        Stopping.onSignal(agent, agent.ended(), invocation(), agent::farewell);
         return ExitCode.OK;
     }
 
@@ -167,7 +167,7 @@ public final class AgentVerb extends HostVerb {
         var certificate = new AgentCertificate(data());
         var joined = action.isPresent()
                 ? certificate.join(
-                        surroundings(),
+                        invocation(),
                         token.orElseThrow(() -> FailedException.usage(
                                 "Invalid arguments for 'moor agent join'.",
                                 "A join token is required. Run 'moor cluster token' on a master host to get one.",

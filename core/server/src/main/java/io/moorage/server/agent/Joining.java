@@ -6,7 +6,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.Identity;
@@ -34,15 +34,15 @@ final class Joining {
     private static final int ROUNDS_MAX = 120;
     private static final int PAUSE_MILLIS = 1_000;
 
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final String text;
     private final JoinToken token;
 
     /** The token's masters, and the leaders that they have named. */
     private final Set<String> masters = new LinkedHashSet<>();
 
-    Joining(Surroundings surroundings, String text) {
-        this.surroundings = surroundings;
+    Joining(Invocation invocation, String text) {
+        this.invocation = invocation;
         this.text = text;
         try {
             token = JoinToken.parse(text);
@@ -70,7 +70,7 @@ final class Joining {
                 .put(
                         "publicKey",
                         Base64.getEncoder().encodeToString(key.getPublic().getEncoded()));
-        var context = new KnownAuthorities(Set.of(token.fingerprint()), surroundings.clock()).context();
+        var context = new KnownAuthorities(Set.of(token.fingerprint()), invocation.clock()).context();
         masters.addAll(token.masters());
         var last = "";
         for (int round = 0; round < ROUNDS_MAX; round++) {
@@ -93,7 +93,7 @@ final class Joining {
                 }
             }
             if (round == (masters.size() > token.masters().size() ? 1 : 0)) {
-                surroundings.err().println("Cannot join yet; retrying. " + ControlCharacters.escape(last));
+                invocation.err().println("Cannot join yet; retrying. " + ControlCharacters.escape(last));
             }
             Thread.sleep(PAUSE_MILLIS);
         }
@@ -114,7 +114,7 @@ final class Joining {
                     broken.toString(),
                     "Make the path writable.");
         }
-        new Authorities(surroundings).remember(identity.authority());
+        new Authorities(invocation).remember(identity.authority());
         return identity;
     }
 

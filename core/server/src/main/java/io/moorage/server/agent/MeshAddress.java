@@ -5,7 +5,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.codec.DiskFiles;
 import io.moorage.protocol.api.MeshApi;
@@ -45,7 +45,7 @@ public record MeshAddress(String ip, MeshRange range) {
     }
 
     /** Returns the stored address, or else requests one with the agent's certificate. */
-    public static MeshAddress obtain(Path data, List<MasterAddress> masters, Surroundings surroundings)
+    public static MeshAddress obtain(Path data, List<MasterAddress> masters, Invocation invocation)
             throws InterruptedException {
         try {
             if (Files.exists(file(data))) {
@@ -57,7 +57,7 @@ public record MeshAddress(String ip, MeshRange range) {
                     .orElseThrow(() -> failure(
                             "The agent needs a certificate and the masters' addresses.",
                             "Run 'moor agent join TOKEN --mesh' with a token from 'moor cluster token'."));
-            var text = request(sockets(Identity.read(certificate), surroundings), masters, surroundings);
+            var text = request(sockets(Identity.read(certificate), invocation), masters, invocation);
             var address = parse(text);
             address.requireFreeRange(masters);
             DiskFiles.replace(file(data), text + "\n");
@@ -92,7 +92,7 @@ public record MeshAddress(String ip, MeshRange range) {
         return address;
     }
 
-    private static String request(SSLSocketFactory sockets, List<MasterAddress> masters, Surroundings surroundings)
+    private static String request(SSLSocketFactory sockets, List<MasterAddress> masters, Invocation invocation)
             throws InterruptedException {
         var candidates = new LinkedHashSet<>(
                 masters.stream().map(MasterAddress::authority).toList());
@@ -110,7 +110,7 @@ public record MeshAddress(String ip, MeshRange range) {
                 }
             }
             if (round == 1) {
-                surroundings.err().println("Waiting for a mesh address. " + ControlCharacters.escape(last));
+                invocation.err().println("Waiting for a mesh address. " + ControlCharacters.escape(last));
             }
             Thread.sleep(PAUSE_MILLIS);
         }
@@ -150,13 +150,13 @@ public record MeshAddress(String ip, MeshRange range) {
         }
     }
 
-    private static SSLSocketFactory sockets(Identity identity, Surroundings surroundings)
+    private static SSLSocketFactory sockets(Identity identity, Invocation invocation)
             throws GeneralSecurityException {
         var context = SSLContext.getInstance("TLSv1.3");
         context.init(
                 new KeyManager[] {new IdentityKeys(() -> identity)},
                 new TrustManager[] {
-                    new TrustedPeers(identity.authority(), Set.of(PeerRole.MASTER), surroundings.clock())
+                    new TrustedPeers(identity.authority(), Set.of(PeerRole.MASTER), invocation.clock())
                 },
                 null);
         return context.getSocketFactory();

@@ -4,7 +4,7 @@ import io.moorage.agent.daemon.plugins.PluginDirectory;
 import io.moorage.api.mesh.MeshRange;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.server.process.BundledPlugins;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,7 +32,7 @@ final class MeshOption {
 
     /** Returns the agent's mesh address if it is to have one, and installs or removes the plugin. */
     Optional<MeshAddress> address(
-            Path data, AgentMasters masters, Optional<Path> clusterSecret, Surroundings surroundings)
+            Path data, AgentMasters masters, Optional<Path> clusterSecret, Invocation invocation)
             throws InterruptedException {
         var zip = PluginDirectory.of(data).resolve(PLUGIN + ".zip");
         try {
@@ -42,11 +42,11 @@ final class MeshOption {
                 }
                 return Optional.empty();
             }
-            clusterSecret.ifPresent(secret -> new AgentCertificate(data).madeFrom(secret, surroundings));
-            var address = MeshAddress.obtain(data, masters.listed(), surroundings);
+            clusterSecret.ifPresent(secret -> new AgentCertificate(data).madeFrom(secret, invocation));
+            var address = MeshAddress.obtain(data, masters.listed(), invocation);
             // A zip of another name is the operator's own version.
             if (Files.exists(zip) || !PluginDirectory.has(data, PLUGIN)) {
-                install(shipped(surroundings), zip);
+                install(shipped(invocation), zip);
             }
             return Optional.of(address);
         } catch (IOException e) {
@@ -55,8 +55,8 @@ final class MeshOption {
         }
     }
 
-    private static Path shipped(Surroundings surroundings) {
-        return BundledPlugins.directories(surroundings).stream()
+    private static Path shipped(Invocation invocation) {
+        return BundledPlugins.directories(invocation).stream()
                 .map(directory -> directory.resolve("agent").resolve(PLUGIN + ".zip"))
                 .filter(Files::isRegularFile)
                 .findFirst()

@@ -2,7 +2,7 @@ package io.moorage.server.agent;
 
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.DiskRelief;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.endpoints.ProcessLog;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 /** An agent alone. */
 public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseable {
     static RunningAgent start(
-            Surroundings surroundings,
+            Invocation invocation,
             AgentFlags flags,
             Path data,
             AgentMasters masters,
@@ -27,7 +27,7 @@ public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseabl
         var resources = AgentPart.resources(data, flags.resources());
         var part = new AgentPart(flags, data, false);
         mesh.ifPresent(part::joinMesh);
-        var agent = part.start(surroundings, hostname, resources, masters, masterSilence, log);
+        var agent = part.start(invocation, hostname, resources, masters, masterSilence, log);
         mesh.ifPresent(membership -> membership.connect(agent));
         return new RunningAgent(agent, new LeftTasks(data));
     }

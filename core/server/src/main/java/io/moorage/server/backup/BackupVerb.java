@@ -5,7 +5,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Outage;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
@@ -53,8 +53,8 @@ public final class BackupVerb extends AskingVerb {
     @Option(names = "--list", description = "list the backups in the store")
     private boolean list;
 
-    public BackupVerb(Surroundings surroundings) {
-        super(surroundings);
+    public BackupVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -142,7 +142,7 @@ public final class BackupVerb extends AskingVerb {
         if (id.isEmpty()) {
             return PreviousRelease.UNENCRYPTED_BACKUP;
         }
-        return new LocalRecoveryKeys(surroundings())
+        return new LocalRecoveryKeys(invocation())
                 .save(id.get())
                 .map("A restore needs the recovery key in '%s'. Keep a copy on another host."::formatted)
                 .orElse(

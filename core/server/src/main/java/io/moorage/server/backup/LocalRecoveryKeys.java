@@ -1,7 +1,7 @@
 package io.moorage.server.backup;
 
 import io.moorage.cli.client.SavedConnection;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.RecoveryKey;
 import java.io.IOException;
@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** The recovery keys that this user has on this host. A saved one lets a backup file outlive {@code moor down --purge}. */
-record LocalRecoveryKeys(Surroundings surroundings) {
+record LocalRecoveryKeys(Invocation invocation) {
     Optional<RecoveryKey> find(String id) throws IOException {
         if (Files.exists(file(id))) {
             return Optional.of(RestoreFromStore.readKey(file(id).toString()));
         }
-        for (var secret : SavedConnection.readableSecrets(surroundings)) {
+        for (var secret : SavedConnection.readableSecrets(invocation)) {
             var key = RecoveryKey.of(ClusterSecret.read(secret));
             if (key.id().equals(id)) {
                 return Optional.of(key);
@@ -34,6 +34,6 @@ record LocalRecoveryKeys(Surroundings surroundings) {
     }
 
     private Path file(String id) {
-        return surroundings.moorHome().resolve("recovery-keys").resolve(id);
+        return invocation.moorHome().resolve("recovery-keys").resolve(id);
     }
 }

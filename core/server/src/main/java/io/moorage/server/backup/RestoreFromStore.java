@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.Table;
@@ -43,7 +43,7 @@ record RestoreFromStore(Verb verb, StoreRestoreOptions options, Map<PluginId, Ma
         }
         var key = readKey(options.recoveryKey.get());
         var copy = StoreLocations.directory(location()).filter(CopiedStore::isCopy);
-        try (var scratch = new Scratch(verb.surroundings());
+        try (var scratch = new Scratch(verb.invocation());
                 var zips = open(scratch.directory)) {
             var repository =
                     new BackupRepository(copy.isPresent() ? new CopiedStore(copy.get(), key) : zips.store(), key);
@@ -67,7 +67,7 @@ record RestoreFromStore(Verb verb, StoreRestoreOptions options, Map<PluginId, Ma
                 .orElse(
                         data.equals(SERVICE_DATA)
                                 ? SERVICE_SECRET
-                                : verb.surroundings().moorHome().resolve("cluster.secret"))
+                                : verb.invocation().moorHome().resolve("cluster.secret"))
                 .toAbsolutePath()
                 .normalize();
         var config = data.resolve(StoreRestore.CONFIG);
@@ -132,7 +132,7 @@ record RestoreFromStore(Verb verb, StoreRestoreOptions options, Map<PluginId, Ma
         if (options.plugin.isPresent()) {
             Files.copy(options.plugin.get(), installed.resolve("store.zip"));
         }
-        var shipped = BundledPlugins.directories(verb.surroundings()).stream()
+        var shipped = BundledPlugins.directories(verb.invocation()).stream()
                 .map(directory -> directory.resolve(location().startsWith("s3://") ? "optional" : "stores"))
                 .toList();
         return StoreZips.open(
@@ -172,9 +172,9 @@ record RestoreFromStore(Verb verb, StoreRestoreOptions options, Map<PluginId, Ma
         private final Path directory;
         private final Thread hook = new Thread(this::deleteAtExit);
 
-        Scratch(Surroundings surroundings) throws IOException {
+        Scratch(Invocation invocation) throws IOException {
             directory = Files.createTempDirectory(
-                    Path.of(surroundings.variable("TMPDIR").orElse(System.getProperty("java.io.tmpdir")))
+                    Path.of(invocation.variable("TMPDIR").orElse(System.getProperty("java.io.tmpdir")))
                             .toAbsolutePath(),
                     "moor-restore-");
             Runtime.getRuntime().addShutdownHook(hook);

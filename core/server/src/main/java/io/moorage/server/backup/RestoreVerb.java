@@ -6,7 +6,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
 import io.moorage.engine.state.RestoreHold;
@@ -68,8 +68,8 @@ public final class RestoreVerb extends AskingVerb {
     @Mixin
     private PluginSettingsOption settings = new PluginSettingsOption();
 
-    public RestoreVerb(Surroundings surroundings) {
-        super(surroundings);
+    public RestoreVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -157,7 +157,7 @@ public final class RestoreVerb extends AskingVerb {
         if (store.recoveryKey.isPresent()) {
             return RestoreFromStore.readKey(store.recoveryKey.get());
         }
-        return new LocalRecoveryKeys(surroundings())
+        return new LocalRecoveryKeys(invocation())
                 .find(id)
                 .orElseThrow(
                         () -> new IOException(

@@ -7,7 +7,7 @@ import io.moorage.cli.client.LearnedMasters;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.RotatingMasters;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.TokenSession;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.FlagSources;
@@ -72,8 +72,8 @@ abstract class BalancerVerb extends AskingVerb implements FlagSources {
         T run() throws IOException;
     }
 
-    BalancerVerb(Surroundings surroundings) {
-        super(surroundings);
+    BalancerVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -93,7 +93,7 @@ abstract class BalancerVerb extends AskingVerb implements FlagSources {
 
     synchronized RotatingMasters masters() {
         session = session.or(() -> credential.map(TokenSession::new));
-        var masters = new LearnedMasters(allMasters(), surroundings());
+        var masters = new LearnedMasters(allMasters(), invocation());
         learned = Optional.of(masters);
         return session.map(tokens -> RotatingMasters.following(masters, tokens))
                 .orElseGet(() -> RotatingMasters.following(masters));
@@ -104,7 +104,7 @@ abstract class BalancerVerb extends AskingVerb implements FlagSources {
         var known = allMasters().stream().map(MasterClient::address).toList();
         // The firewall knows a task by its role, not by its address.
         if (known.stream().noneMatch(MasterAddress::secure)
-                || surroundings().variable("MESOS_TASK_ID").isPresent()) {
+                || invocation().variable("MESOS_TASK_ID").isPresent()) {
             return;
         }
         try {

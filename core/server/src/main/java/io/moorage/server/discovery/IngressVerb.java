@@ -3,7 +3,7 @@ package io.moorage.server.discovery;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.discovery.traefik.IngressSettings;
 import io.moorage.discovery.traefik.TraefikIngress;
 import io.moorage.server.process.Stopping;
@@ -66,8 +66,8 @@ public final class IngressVerb extends BalancerVerb {
                     "ports for URLs and redirects behind a port mapping, such as 80,443 (default: the listening ports)")
     private String publicPorts = "";
 
-    public IngressVerb(Surroundings surroundings) {
-        super(surroundings);
+    public IngressVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -76,7 +76,7 @@ public final class IngressVerb extends BalancerVerb {
         var ingress = start(
                 "Cannot start the ingress.",
                 () -> TraefikIngress.start(
-                        settings, this::masters, surroundings().out()));
+                        settings, this::masters, invocation().out()));
         announceAddress();
         var ended = new CompletableFuture<String>();
         var exited = ingress.ended().thenAccept(ended::complete);
@@ -91,7 +91,7 @@ public final class IngressVerb extends BalancerVerb {
                     endSession();
                 },
                 ended,
-                surroundings(),
+                invocation(),
                 () -> "The ingress has stopped.");
         return ExitCode.OK;
     }
@@ -113,7 +113,7 @@ public final class IngressVerb extends BalancerVerb {
         var secure = address(https, "--https");
         return new IngressSettings(
                 program,
-                surroundings().environment(),
+                invocation().environment(),
                 plain,
                 secure,
                 ports(),

@@ -3,7 +3,7 @@ package io.moorage.server.discovery;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.discovery.proxy.ProxyConfig;
 import io.moorage.discovery.proxy.RequestLog;
 import io.moorage.discovery.proxy.ServiceProxy;
@@ -86,8 +86,8 @@ public final class ProxyVerb extends BalancerVerb {
     @Mixin
     private DnsOption dns = new DnsOption();
 
-    public ProxyVerb(Surroundings surroundings) {
-        super(surroundings);
+    public ProxyVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -119,7 +119,7 @@ public final class ProxyVerb extends BalancerVerb {
                 endSession();
             }
         };
-        Stopping.onSignal(both, new CompletableFuture<>(), surroundings(), () -> "The proxy has stopped.");
+        Stopping.onSignal(both, new CompletableFuture<>(), invocation(), () -> "The proxy has stopped.");
         return ExitCode.OK;
     }
 

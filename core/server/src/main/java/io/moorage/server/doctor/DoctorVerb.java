@@ -9,7 +9,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MemberMetrics;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.roles.PreemptionCheck;
@@ -49,8 +49,8 @@ public final class DoctorVerb extends AskingVerb {
     private ExitCode worst = ExitCode.OK;
     private Optional<DiskCheck> localDisk = Optional.empty();
 
-    public DoctorVerb(Surroundings surroundings) {
-        super(surroundings);
+    public DoctorVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -65,7 +65,7 @@ public final class DoctorVerb extends AskingVerb {
         }
         reclaim();
         new BuildCheck(text -> good("build", text), text -> warning("build", text))
-                .run(LocalAgents.find(Optional.empty(), surroundings()).directories());
+                .run(LocalAgents.find(Optional.empty(), invocation()).directories());
         var json = Json.object().put("ok", worst == ExitCode.OK);
         var list = json.putArray("findings");
         for (Finding finding : findings) {
@@ -250,7 +250,7 @@ public final class DoctorVerb extends AskingVerb {
         if (clock.has("nowMillis") && !clockCompared) {
             clockCompared = true;
             long ahead =
-                    (clock.path("nowMillis").asLong() - surroundings().clock().millis()) / 1000;
+                    (clock.path("nowMillis").asLong() - invocation().clock().millis()) / 1000;
             if (Math.abs(ahead) >= CLOCK_DIFFERENCE_SECONDS_MAX) {
                 clockWarnings.add("The leader's clock is %d s %s this host's. Synchronize both."
                         .formatted(Math.abs(ahead), ahead > 0 ? "ahead of" : "behind"));
@@ -313,7 +313,7 @@ public final class DoctorVerb extends AskingVerb {
         }
         ReclaimCheck.warnings(
                         agents,
-                        LocalAgents.find(Optional.empty(), surroundings()).directories())
+                        LocalAgents.find(Optional.empty(), invocation()).directories())
                 .forEach(warning -> warning("reclaim", warning));
     }
 
@@ -325,7 +325,7 @@ public final class DoctorVerb extends AskingVerb {
     }
 
     private void data() {
-        localDisk = CurrentMaster.read(surroundings()).flatMap(current -> DiskCheck.of(current.data()));
+        localDisk = CurrentMaster.read(invocation()).flatMap(current -> DiskCheck.of(current.data()));
         localDisk.ifPresent(this::disk);
     }
 
@@ -343,7 +343,7 @@ public final class DoctorVerb extends AskingVerb {
             try {
                 DiskCheck.ofMetrics(
                                 address,
-                                MemberMetrics.read(master, address, surroundings())
+                                MemberMetrics.read(master, address, invocation())
                                         .text())
                         .ifPresent(this::disk);
             } catch (FailedException failed) {

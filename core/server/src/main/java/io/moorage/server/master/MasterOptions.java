@@ -194,7 +194,7 @@ public final class MasterOptions {
                     Shown.NOTHING,
                     tls.config(asking.secret().isPresent()));
             var plugins =
-                    new MasterConfig.Plugins(BundledPlugins.directories(verb.surroundings()), Map.of(), pluginSettings);
+                    new MasterConfig.Plugins(BundledPlugins.directories(verb.invocation()), Map.of(), pluginSettings);
             var config = MasterConfig.in(data)
                     .listeningOn(listening)
                     .withGridPort(gridPort)

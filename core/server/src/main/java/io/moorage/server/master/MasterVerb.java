@@ -4,7 +4,7 @@ import io.moorage.api.Role;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.ZooKeeperLookup;
 import io.moorage.engine.state.DecidedRole;
 import io.moorage.master.MasterConfig;
@@ -101,8 +101,8 @@ public final class MasterVerb extends HostVerb {
             description = "initial role weights, used until weights are set at runtime")
     private Map<String, Double> weights = Map.of();
 
-    public MasterVerb(Surroundings surroundings) {
-        super(surroundings);
+    public MasterVerb(Invocation invocation) {
+        super(invocation);
     }
 
     /** Fails for invalid flags of the settings and the store. It reads no file, because {@code moor setup} may have yet to write it. */
@@ -168,7 +168,7 @@ public final class MasterVerb extends HostVerb {
 
     @Override
     public String[] prepare(CommandLine command, String... args) {
-        return super.prepare(command, MesosArguments.translate(surroundings(), args));
+        return super.prepare(command, MesosArguments.translate(invocation(), args));
     }
 
     @Override
@@ -179,7 +179,7 @@ public final class MasterVerb extends HostVerb {
         var flags = options.flags(this, data(), domain.domain());
         var names = dns.listen(this);
         var running = RunningMaster.start(
-                surroundings(), flags, config -> placed(config, places), log.open(data(), "master"));
+                invocation(), flags, config -> placed(config, places), log.open(data(), "master"));
         var master = running.master();
         var address = running.address();
         master.weighFirst(first);
@@ -188,7 +188,7 @@ public final class MasterVerb extends HostVerb {
                 flags.identity(),
                 () -> master.authentication().isRequiredAnywhere(),
                 data(),
-                surroundings())));
+                invocation())));
         answerLine(Json.object().put("url", address.url()).put("data", data().toString()));
         var peers = master.peers();
         int count = peers.members().size();
@@ -203,13 +203,13 @@ public final class MasterVerb extends HostVerb {
                                 places.stream().map(MasterAddress::toString).toList(),
                                 secret.get(),
                                 data(),
-                                surroundings())
+                                invocation())
                         .start();
         if (!peers.isMember() && !adding) {
             say("Waiting to be added to the cluster. Run: moor masters add %s".formatted(peers.self()));
         }
-        StartCache.makeUnlessUsed(surroundings());
-        Stopping.onSignal(master, master.ended(), surroundings(), () -> "The master has stopped.");
+        StartCache.makeUnlessUsed(invocation());
+        Stopping.onSignal(master, master.ended(), invocation(), () -> "The master has stopped.");
         return ExitCode.OK;
     }
 }

@@ -3,7 +3,7 @@ package io.moorage.server.master;
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.master.Master;
 import io.moorage.master.MasterConfig;
@@ -19,14 +19,14 @@ public record RunningMaster(Master master, MasterAddress address) {
         MasterConfig apply(MasterConfig config) throws IOException;
     }
 
-    public static RunningMaster start(Surroundings surroundings, MasterFlags flags, Setup setup, ProcessLog log) {
+    public static RunningMaster start(Invocation invocation, MasterFlags flags, Setup setup, ProcessLog log) {
         try {
             var master = Master.start(setup.apply(flags.config()), log);
             flags.prices().ifPresent(master.module(HistoryModule.class).usageReports()::setPrices);
             boolean secure = flags.identity().secret().isPresent();
             if (secure) {
                 var authority = flags.config().dataDir().resolve("authority.pem");
-                new Authorities(surroundings).remember(Certificates.parse(Files.readString(authority)));
+                new Authorities(invocation).remember(Certificates.parse(Files.readString(authority)));
             }
             return new RunningMaster(master, new MasterAddress(flags.http().host(), master.port(), secure));
         } catch (IOException | IllegalArgumentException broken) {

@@ -3,7 +3,7 @@ package io.moorage.server.master;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.PinnedCluster;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.codec.DiskFiles;
 import io.moorage.master.peers.Peers;
 import io.moorage.protocol.Empty;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Asks the cluster to add this master, as {@code moor masters add} does. It does so once for a data directory, so that a
  * master which the operator removes does not come back when its host reboots.
  */
-record SelfAddition(Peers peers, List<String> masters, Path secret, Path data, Surroundings surroundings) {
+record SelfAddition(Peers peers, List<String> masters, Path secret, Path data, Invocation invocation) {
     private static final Logger LOG = LoggerFactory.getLogger(SelfAddition.class);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
@@ -65,8 +65,8 @@ record SelfAddition(Peers peers, List<String> masters, Path secret, Path data, S
 
     private Optional<String> request(PinnedCluster cluster) {
         try {
-            var response = cluster.client(surroundings)
-                    .bearing(OwnerToken.of(secret, surroundings))
+            var response = cluster.client(invocation)
+                    .bearing(OwnerToken.of(secret, invocation))
                     .send(ApiRequest.of(MembershipApi.ADD_MASTER, peers.self().toString())
                             .with(new Empty()));
             return response.ok() ? Optional.empty() : Optional.of(response.reason());

@@ -1,7 +1,7 @@
 package io.moorage.server.mesos;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.server.mesos.MesosFlag.Fate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,16 +21,16 @@ public final class MesosArguments {
 
     private final String verb;
     private final MesosFlags flags;
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     /** By the newest name of a flag. */
     private final Map<String, String> said = new LinkedHashMap<>();
 
     private final List<String> ours = new ArrayList<>();
 
-    private MesosArguments(String verb, Surroundings surroundings) {
+    private MesosArguments(String verb, Invocation invocation) {
         this.verb = verb;
         this.flags = MesosFlags.of(verb);
-        this.surroundings = surroundings;
+        this.invocation = invocation;
     }
 
     /**
@@ -39,8 +39,8 @@ public final class MesosArguments {
      * @param arguments the verb first
      * @throws FailedException if a flag asks for what there is not
      */
-    public static String[] translate(Surroundings surroundings, String... arguments) {
-        var translation = new MesosArguments(arguments[0], surroundings);
+    public static String[] translate(Invocation invocation, String... arguments) {
+        var translation = new MesosArguments(arguments[0], invocation);
         translation.ours.add(arguments[0]);
         translation.read(List.of(arguments).subList(1, arguments.length));
         translation.readVariables();
@@ -100,7 +100,7 @@ public final class MesosArguments {
     private void readVariables() {
         for (var flag : flags.all()) {
             for (var name : flag.names()) {
-                surroundings
+                invocation
                         .variable(VARIABLE + name.toUpperCase(Locale.ROOT))
                         .filter(value -> !said.containsKey(flag.name()) && !saidAsOurs(flag))
                         .ifPresent(value -> said.put(flag.name(), value));
@@ -146,7 +146,7 @@ public final class MesosArguments {
                     throw refused(flag);
                 }
             }
-            case Fate.Idle idle -> surroundings.err().printf("moor: ignoring --%s: %s.%n", flag.name(), flag.words());
+            case Fate.Idle idle -> invocation.err().printf("moor: ignoring --%s: %s.%n", flag.name(), flag.words());
             case Fate.Refused refused -> throw refused(flag);
         }
     }

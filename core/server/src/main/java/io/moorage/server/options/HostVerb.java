@@ -3,7 +3,7 @@ package io.moorage.server.options;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.FlagSources;
 import io.moorage.cli.command.Verb;
 import io.moorage.endpoints.logging.JsonLogs;
@@ -45,8 +45,8 @@ public abstract class HostVerb extends Verb implements FlagSources {
     @Spec
     private @Nullable CommandSpec command;
 
-    protected HostVerb(Surroundings surroundings) {
-        super(surroundings);
+    protected HostVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -71,7 +71,7 @@ public abstract class HostVerb extends Verb implements FlagSources {
     }
 
     protected Path data() {
-        return data.orElseGet(() -> surroundings().moorHome().resolve("data"))
+        return data.orElseGet(() -> invocation().moorHome().resolve("data"))
                 .toAbsolutePath()
                 .normalize();
     }

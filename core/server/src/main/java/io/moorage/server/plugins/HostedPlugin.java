@@ -4,7 +4,7 @@ import io.moorage.api.PluginId;
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.codec.Sha256;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.process.OperatorProcess;
@@ -28,7 +28,7 @@ public final class HostedPlugin {
 
     /** Returns when the master refuses it for good; SIGTERM and Ctrl-C end the process with exit code 0. */
     public static void serve(
-            Surroundings surroundings,
+            Invocation invocation,
             Path file,
             MasterClient client,
             boolean trusted,
@@ -39,10 +39,10 @@ public final class HostedPlugin {
         var token = client.token().orElse("");
         var authorities = client.cluster()
                 .map(Set::of)
-                .orElseGet(() -> master.secure() ? new Authorities(surroundings).known() : Set.of());
+                .orElseGet(() -> master.secure() ? new Authorities(invocation).known() : Set.of());
         var settings = new PluginProcess.Settings(
                 file,
-                surroundings.moorHome().resolve("cache/plugins"),
+                invocation.moorHome().resolve("cache/plugins"),
                 master.authority(),
                 trusted,
                 token,

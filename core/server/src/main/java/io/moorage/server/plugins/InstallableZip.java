@@ -1,7 +1,7 @@
 package io.moorage.server.plugins;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.hosting.ApiLinkage;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.PluginFolder;
@@ -19,9 +19,9 @@ import java.util.TreeMap;
 /** A zip that the operator wants to install, and the kinds of extension that decide where it goes. */
 public record InstallableZip(PluginZip zip, Set<ExtensionKind> kinds) {
     /** Reads a file or, if there is none of that name, the shipped plugin with that ID. */
-    public static InstallableZip find(String name, Surroundings surroundings) {
+    public static InstallableZip find(String name, Invocation invocation) {
         try {
-            var zip = Files.isRegularFile(Path.of(name)) ? PluginZip.read(Path.of(name)) : shipped(name, surroundings);
+            var zip = Files.isRegularFile(Path.of(name)) ? PluginZip.read(Path.of(name)) : shipped(name, invocation);
             ApiLinkage.check(zip);
             return new InstallableZip(zip, ExtensionKind.in(zip));
         } catch (IOException | PluginRefusedException e) {
@@ -32,9 +32,9 @@ public record InstallableZip(PluginZip zip, Set<ExtensionKind> kinds) {
         }
     }
 
-    public static PluginZip shipped(String name, Surroundings surroundings) {
+    public static PluginZip shipped(String name, Invocation invocation) {
         var byId = new TreeMap<String, PluginZip>();
-        for (var directory : BundledPlugins.directories(surroundings)) {
+        for (var directory : BundledPlugins.directories(invocation)) {
             for (var kind : List.of("agent", "optional")) {
                 var folder = new PluginFolder(directory.resolve(kind));
                 folder.look(false);

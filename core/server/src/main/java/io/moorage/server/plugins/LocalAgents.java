@@ -7,7 +7,7 @@ import io.moorage.agent.runtime.extension.ReclaimExtensions;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.server.up.UpFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -31,9 +31,9 @@ public record LocalAgents(Path data, List<Path> directories) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
 
     /** Finds the agents in the given directory, else in that of the most recent {@code moor up}, else in the default one. */
-    public static LocalAgents find(Optional<Path> given, Surroundings surroundings) {
-        var data = given.or(() -> CurrentMaster.read(surroundings).map(CurrentMaster::data))
-                .orElseGet(() -> surroundings.moorHome().resolve("data"));
+    public static LocalAgents find(Optional<Path> given, Invocation invocation) {
+        var data = given.or(() -> CurrentMaster.read(invocation).map(CurrentMaster::data))
+                .orElseGet(() -> invocation.moorHome().resolve("data"));
         var ofUp = Files.isReadable(data) ? new UpFiles(data).agentDirectories() : List.<Path>of();
         return new LocalAgents(
                 data,

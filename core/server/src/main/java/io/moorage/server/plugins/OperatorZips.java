@@ -5,7 +5,7 @@ import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.codec.DiskFiles;
 import io.moorage.codec.Sha256;
 import io.moorage.hosting.PluginFolder;
@@ -51,8 +51,8 @@ public record OperatorZips(Path folder) {
     }
 
     /** That of the master at an address; its data must be on this host. */
-    public static OperatorZips of(MasterAddress master, Optional<Path> data, Surroundings surroundings) {
-        var folder = data.or(() -> CurrentMaster.read(surroundings).map(CurrentMaster::data))
+    public static OperatorZips of(MasterAddress master, Optional<Path> data, Invocation invocation) {
+        var folder = data.or(() -> CurrentMaster.read(invocation).map(CurrentMaster::data))
                 .map(dir -> masterData(dir, master))
                 .filter(dir -> port(dir).equals(Optional.of(master.port())));
         return folder.map(dir -> new OperatorZips(dir.resolve("plugins")))

@@ -11,7 +11,7 @@ import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.Words;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.PluginZip;
@@ -37,7 +37,7 @@ public final class PluginChanges {
     private static final Pattern FAILED_ACTION =
             Pattern.compile("^(?:Cannot (?:install|\\w+ plugin) '[^']*': )+([a-z]?)");
 
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final Supplier<MasterClient> master;
     private final Optional<Path> data;
     private final boolean masterNamed;
@@ -49,12 +49,12 @@ public final class PluginChanges {
      * @param masterNamed whether the operator named a master, which may belong to another cluster than the local agents
      */
     public PluginChanges(
-            Surroundings surroundings,
+            Invocation invocation,
             Supplier<MasterClient> master,
             Optional<Path> data,
             boolean masterNamed,
             Consumer<String> print) {
-        this.surroundings = surroundings;
+        this.invocation = invocation;
         this.master = master;
         this.data = data;
         this.masterNamed = masterNamed;
@@ -62,7 +62,7 @@ public final class PluginChanges {
     }
 
     public ObjectNode install(String name, SettingChanges settings) throws InterruptedException {
-        var found = InstallableZip.find(name, surroundings);
+        var found = InstallableZip.find(name, invocation);
         var failure = "Cannot install '%s'.".formatted(name);
         if (found.kinds().equals(Set.of(ExtensionKind.NODE_PROVIDER))) {
             return installProvider(found.zip(), settings, failure);
@@ -127,7 +127,7 @@ public final class PluginChanges {
                     "A node provider has no stored settings.",
                     "Put them in the pool's definition, or start the masters with --set %s.KEY=VALUE.".formatted(id));
         }
-        InstalledZips.providers(OperatorZips.of(master.get().address(), data, surroundings))
+        InstalledZips.providers(OperatorZips.of(master.get().address(), data, invocation))
                 .install(zip);
         print.accept("Installed node provider %s %s, SHA-256 %s.".formatted(id, zip.version(), zip.sha256()));
         print.accept("It is loaded when a pool uses it. If there are masters on other hosts, install it there too.");
@@ -145,7 +145,7 @@ public final class PluginChanges {
         }
         var stores = InstalledZips.stores(
                 otherCluster()
-                        ? OperatorZips.of(master.get().address(), data, surroundings)
+                        ? OperatorZips.of(master.get().address(), data, invocation)
                         : OperatorZips.in(localAgents().data()));
         stores.install(zip);
         print.accept("Installed object store %s %s in '%s', SHA-256 %s."
@@ -157,7 +157,7 @@ public final class PluginChanges {
 
     private JsonNode installOnMaster(Path file, SettingChanges settings, String failure) {
         var client = master.get();
-        var copied = OperatorZips.of(client.address(), data, surroundings).copy(file);
+        var copied = OperatorZips.of(client.address(), data, invocation).copy(file);
         var request = ApiRequest.of(PluginApi.INSTALL_PLUGIN)
                 .with(new PluginApi.InstallRequest(copied.name(), copied.sha256(), patch(settings)));
         var response = client.send(request);
@@ -244,14 +244,14 @@ public final class PluginChanges {
 
     /** A command aimed at another cluster must not change the agents of this host's {@code moor up}. */
     private LocalAgents localAgents() {
-        var agents = LocalAgents.find(data, surroundings);
+        var agents = LocalAgents.find(data, invocation);
         return otherCluster() ? new LocalAgents(agents.data(), List.of()) : agents;
     }
 
     private boolean otherCluster() {
         return data.isEmpty()
                 && masterNamed
-                && CurrentMaster.read(surroundings)
+                && CurrentMaster.read(invocation)
                         .filter(up -> !up.address()
                                 .authority()
                                 .equals(master.get().address().authority()))

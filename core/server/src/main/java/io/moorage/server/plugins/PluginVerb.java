@@ -5,7 +5,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.hosting.SettingChanges;
@@ -100,15 +100,15 @@ public final class PluginVerb extends AskingVerb {
             description = "for host: allow restricted methods such as System.exit, exec and loadLibrary")
     private boolean trusted;
 
-    public PluginVerb(Surroundings surroundings) {
-        super(surroundings);
+    public PluginVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
     protected ExitCode run() throws InterruptedException {
         checkArguments();
-        boolean masterNamed = !sameMaster().isEmpty() || MasterSearch.overridesUp(surroundings());
-        var changes = new PluginChanges(surroundings(), this::master, data, masterNamed, this::say);
+        boolean masterNamed = !sameMaster().isEmpty() || MasterSearch.overridesUp(invocation());
+        var changes = new PluginChanges(invocation(), this::master, data, masterNamed, this::say);
         var settings = new SettingChanges(set, unset);
         switch (action) {
             case LIST -> list();
@@ -122,7 +122,7 @@ public final class PluginVerb extends AskingVerb {
                         outOfProcess || inProcess ? Optional.of(outOfProcess) : Optional.empty()));
             case HOST ->
                 HostedPlugin.serve(
-                        surroundings(),
+                        invocation(),
                         Path.of(what("a zip or a program", "FILE")),
                         master(),
                         trusted,

@@ -2,7 +2,7 @@ package io.moorage.server.process;
 
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.ProcessLocale;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.endpoints.logging.LogFiles;
 import java.io.File;
 import java.io.IOException;
@@ -25,12 +25,12 @@ public final class Background {
     private Background() {}
 
     /** Starts it with this process' flags; what it prints is appended to the log. */
-    public static Process start(Surroundings surroundings, List<String> arguments, Path log) {
-        return start(surroundings, flags(surroundings), arguments, log);
+    public static Process start(Invocation invocation, List<String> arguments, Path log) {
+        return start(invocation, flags(invocation), arguments, log);
     }
 
     /** Starts it; what it prints is appended to the log. */
-    public static Process start(Surroundings surroundings, List<String> flags, List<String> arguments, Path log) {
+    public static Process start(Invocation invocation, List<String> flags, List<String> arguments, Path log) {
         var command = new ArrayList<String>();
         if (onPath("setsid")) {
             // It becomes the program, so that the process id stays the one we know.
@@ -49,10 +49,10 @@ public final class Background {
             Files.createDirectories(log.getParent());
             LogFiles.createPrivate(log);
             var builder = new ProcessBuilder(command);
-            builder.environment().putAll(surroundings.environment());
+            builder.environment().putAll(invocation.environment());
             // The new JVM needs the locale that the launcher chose for this one.
             builder.environment().compute(ProcessLocale.VARIABLE, (name, callers) -> System.getenv(name));
-            builder.environment().put("HOME", surroundings.home().toString());
+            builder.environment().put("HOME", invocation.home().toString());
             return builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
@@ -85,12 +85,12 @@ public final class Background {
     }
 
     /** The flags that this process runs with, unless the launcher gave it others for this. */
-    static List<String> flags(Surroundings surroundings) {
+    static List<String> flags(Invocation invocation) {
         String said = System.getProperty(FLAGS, "");
         List<String> all = said.isEmpty()
                 ? ManagementFactory.getRuntimeMXBean().getInputArguments()
                 : said.lines().toList();
-        boolean cache = surroundings.variable(StartCache.DECLINED).isEmpty();
+        boolean cache = invocation.variable(StartCache.DECLINED).isEmpty();
         return all.stream().filter(flag -> cache || !StartCache.maps(flag)).toList();
     }
 

@@ -1,6 +1,6 @@
 package io.moorage.server.process;
 
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,8 +11,8 @@ public final class BundledPlugins {
     private BundledPlugins() {}
 
     /** Returns the directories in {@code MOOR_PLUGINS}, or else the installation's {@code plugins} directory. */
-    public static List<Path> directories(Surroundings surroundings) {
-        var listed = surroundings.variable("MOOR_PLUGINS");
+    public static List<Path> directories(Invocation invocation) {
+        var listed = invocation.variable("MOOR_PLUGINS");
         if (listed.isPresent()) {
             return Stream.of(listed.get().split(File.pathSeparator))
                     .map(Path::of)

@@ -2,7 +2,7 @@ package io.moorage.server.process;
 
 import com.sun.jna.NativeLibrary;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.endpoints.logging.LogFiles;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,7 +25,7 @@ public final class Detaching {
     private final PrintStream callerOut = System.out;
     private final PrintStream callerErr = System.err;
     private final Path log;
-    private final Surroundings logging;
+    private final Invocation logging;
 
     /** Whether the launcher waits for {@link #release}. */
     public static boolean isExpected() {
@@ -33,7 +33,7 @@ public final class Detaching {
     }
 
     /** Sends {@code System.out} and {@code System.err} to the log. The streams of {@code caller} are unchanged. */
-    public Detaching(Surroundings caller, Path log) {
+    public Detaching(Invocation caller, Path log) {
         this.log = log;
         try {
             Files.createDirectories(log.getParent());
@@ -41,7 +41,7 @@ public final class Detaching {
             var stream = new PrintStream(new RotatingOutput(log, LOG_BYTES_MAX), true, StandardCharsets.UTF_8);
             System.setOut(stream);
             System.setErr(stream);
-            logging = new Surroundings(
+            logging = new Invocation(
                     stream, stream, caller.environment(), caller.home(), caller.clock(), caller.arguments());
         } catch (IOException broken) {
             throw FailedException.refused(
@@ -49,8 +49,8 @@ public final class Detaching {
         }
     }
 
-    /** The surroundings whose output goes to the log. */
-    public Surroundings logging() {
+    /** The invocation whose output goes to the log. */
+    public Invocation logging() {
         return logging;
     }
 

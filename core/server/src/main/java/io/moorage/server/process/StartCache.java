@@ -1,7 +1,7 @@
 package io.moorage.server.process;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -41,13 +41,13 @@ public final class StartCache {
     private StartCache() {}
 
     /** Has one made in the background, unless this process runs with one. */
-    public static void makeUnlessUsed(Surroundings surroundings) {
+    public static void makeUnlessUsed(Invocation invocation) {
         String maker = System.getProperty(MAKER, "");
         var file = Path.of(System.getProperty(FILE, ""));
         try {
             if (!maker.isEmpty()
                     && !used(file)
-                    && !triedLately(file, surroundings.clock().instant())
+                    && !triedLately(file, invocation.clock().instant())
                     && hasRoom(file)) {
                 // In our own session: nice counts within one alone where Linux shares the processors between them.
                 var nothing = Redirect.to(new File("/dev/null"));

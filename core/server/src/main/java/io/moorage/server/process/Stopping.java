@@ -1,7 +1,7 @@
 package io.moorage.server.process;
 
 import io.moorage.cli.client.HeapTrimmer;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -17,23 +17,23 @@ public final class Stopping {
      * @param farewell asked for once the part is closed
      */
     public static void onSignal(
-            AutoCloseable part, CompletableFuture<String> ended, Surroundings surroundings, Supplier<String> farewell)
+            AutoCloseable part, CompletableFuture<String> ended, Invocation invocation, Supplier<String> farewell)
             throws InterruptedException {
-        onSignal(part, ended, surroundings, farewell, () -> {});
+        onSignal(part, ended, invocation, farewell, () -> {});
     }
 
     /** The same, and runs {@code stoppable} as soon as a signal would stop the part cleanly. */
     public static void onSignal(
             AutoCloseable part,
             CompletableFuture<String> ended,
-            Surroundings surroundings,
+            Invocation invocation,
             Supplier<String> farewell,
             Runnable stoppable) {
-        HeapWatchdog.start(surroundings.err());
+        HeapWatchdog.start(invocation.err());
         HeapTrimmer.start();
-        closeOnSignal(part, surroundings.out(), farewell, ended);
+        closeOnSignal(part, invocation.out(), farewell, ended);
         stoppable.run();
-        surroundings.err().println("moor: " + ended.join());
+        invocation.err().println("moor: " + ended.join());
         System.exit(1);
     }
 

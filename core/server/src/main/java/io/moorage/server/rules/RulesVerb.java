@@ -3,7 +3,7 @@ package io.moorage.server.rules;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
@@ -65,8 +65,8 @@ public final class RulesVerb extends OwnerVerb {
     @Option(names = "--dry-run", description = "only validate the files")
     private boolean dryRun;
 
-    public RulesVerb(Surroundings surroundings) {
-        super(surroundings);
+    public RulesVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

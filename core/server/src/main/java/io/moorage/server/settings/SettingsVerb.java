@@ -3,7 +3,7 @@ package io.moorage.server.settings;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.master.settings.Setting;
@@ -41,8 +41,8 @@ public final class SettingsVerb extends OwnerVerb {
     @Parameters(index = "1..*", paramLabel = "NAME[=VALUE]", description = "the settings to change")
     private List<String> arguments = List.of();
 
-    public SettingsVerb(Surroundings surroundings) {
-        super(surroundings);
+    public SettingsVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

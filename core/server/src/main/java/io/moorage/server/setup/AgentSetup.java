@@ -3,7 +3,7 @@ package io.moorage.server.setup;
 import io.moorage.agent.daemon.plugins.PluginDirectory;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.PinnedCluster;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.server.agent.AgentCertificate;
 import io.moorage.server.agent.AgentVerb;
 import io.moorage.server.setup.host.HostCommands;
@@ -28,11 +28,11 @@ final class AgentSetup extends ServiceSetup {
 
     AgentSetup(
             SetupOptions options,
-            Surroundings surroundings,
+            Invocation invocation,
             Optional<Invitation> invitation,
             Optional<MasterSetup> master)
             throws IOException {
-        super(HostService.agent, options, surroundings);
+        super(HostService.agent, options, invocation);
         this.invitation = invitation;
         this.master = master;
         config.setIfAbsent("data", layout.data(service).toString());
@@ -82,7 +82,7 @@ final class AgentSetup extends ServiceSetup {
         } else if (!wasSetUp()
                 && master.filter(local -> local.config.get("protect-services").equals(Optional.of("false")))
                         .isEmpty()
-                && HostCommands.find("nft", surroundings.environment()).isEmpty()) {
+                && HostCommands.find("nft", invocation.environment()).isEmpty()) {
             throw rejection(
                     "Its firewall needs nftables, which is not installed.",
                     "Install the package 'nftables'. If all teams trust each other, pass --no-firewall on every host instead.");
@@ -111,7 +111,7 @@ final class AgentSetup extends ServiceSetup {
         }
         if (Stream.of("wg", "nft", "ip")
                 .anyMatch(name ->
-                        HostCommands.find(name, surroundings.environment()).isEmpty())) {
+                        HostCommands.find(name, invocation.environment()).isEmpty())) {
             throw rejection(
                     "The mesh needs the programs wg, nft and ip.",
                     "Install the packages 'wireguard-tools', 'nftables' and 'iproute2', and 'wireguard-go' if the kernel lacks WireGuard.");
@@ -124,7 +124,7 @@ final class AgentSetup extends ServiceSetup {
 
     @Override
     CommandLine command() {
-        return new CommandLine(new AgentVerb(surroundings));
+        return new CommandLine(new AgentVerb(invocation));
     }
 
     @Override
@@ -132,12 +132,12 @@ final class AgentSetup extends ServiceSetup {
         var certificate = new AgentCertificate(data());
         if (invitation.isPresent()) {
             certificate.join(
-                    surroundings,
+                    invocation,
                     invitation.get().token(),
                     Stream.concat(Stream.of(address("http").host()), config.get("ip").stream())
                             .toList());
         } else if (!Files.exists(identity())) {
-            master.ifPresent(local -> certificate.madeFrom(local.secretFile, surroundings));
+            master.ifPresent(local -> certificate.madeFrom(local.secretFile, invocation));
         }
     }
 

@@ -165,7 +165,7 @@ final class ClusterStore {
         ConfigFile.check(command, master.layout.config(master.service), master.config.text());
         var temporary = Files.createTempDirectory("moor-setup");
         try {
-            var zip = InstallableZip.shipped(location.substring(0, location.indexOf(':')), master.surroundings);
+            var zip = InstallableZip.shipped(location.substring(0, location.indexOf(':')), master.invocation);
             var installed = Files.createDirectory(temporary.resolve("plugins"));
             Files.copy(zip.file(), installed.resolve("store.zip"));
             try (var zips = StoreZips.open(

@@ -1,7 +1,7 @@
 package io.moorage.server.setup;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.server.master.MasterVerb;
 import io.moorage.server.options.ConfigFile;
 import io.moorage.server.setup.host.DataMount;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param master this host's master, even if the command does not change it
  */
 record HostPlan(List<ServiceSetup> services, Optional<MasterSetup> master, Installation installation, boolean systemd) {
-    static HostPlan of(SetupOptions options, Surroundings surroundings) throws IOException, InterruptedException {
+    static HostPlan of(SetupOptions options, Invocation invocation) throws IOException, InterruptedException {
         var layout = options.layout();
         var invitations = new EnumMap<HostService, Invitation>(HostService.class);
         options.tokens.stream().map(Invitation::parse).forEach(one -> invitations.put(one.service(), one));
@@ -43,7 +43,7 @@ record HostPlan(List<ServiceSetup> services, Optional<MasterSetup> master, Insta
         var master = chosen.contains(HostService.master)
                         || (present.contains(HostService.master)
                                 && !invitations.keySet().containsAll(chosen))
-                ? Optional.of(new MasterSetup(options, surroundings, invitation.apply(HostService.master)))
+                ? Optional.of(new MasterSetup(options, invocation, invitation.apply(HostService.master)))
                 : Optional.<MasterSetup>empty();
         if (chosen.contains(HostService.master)) {
             master.orElseThrow().requireSharedStore();
@@ -60,8 +60,8 @@ record HostPlan(List<ServiceSetup> services, Optional<MasterSetup> master, Insta
         for (var service : chosen) {
             ServiceSetup setup = switch (service) {
                 case master -> master.orElseThrow();
-                case agent -> new AgentSetup(options, surroundings, invitation.apply(service), master);
-                case ingress -> new IngressSetup(options, surroundings, invitation.apply(service), master);
+                case agent -> new AgentSetup(options, invocation, invitation.apply(service), master);
+                case ingress -> new IngressSetup(options, invocation, invitation.apply(service), master);
             };
             if (service == HostService.agent
                     && options.mesh

@@ -1,7 +1,7 @@
 package io.moorage.server.setup;
 
 import io.moorage.cli.client.ApiRequest;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.protocol.api.SetupApi;
 import io.moorage.server.agent.MeshAddress;
 import io.moorage.server.discovery.IngressVerb;
@@ -29,9 +29,9 @@ final class IngressSetup extends ServiceSetup {
     private final Path authority;
 
     IngressSetup(
-            SetupOptions options, Surroundings surroundings, Optional<Invitation> given, Optional<MasterSetup> master)
+            SetupOptions options, Invocation invocation, Optional<Invitation> given, Optional<MasterSetup> master)
             throws IOException {
-        super(HostService.ingress, options, surroundings);
+        super(HostService.ingress, options, invocation);
         invitation = given.or(() -> master.map(local -> local.invite(service)));
         onMaster = given.isEmpty() && master.isPresent();
         config.setIfAbsent("credential", layout.etc("ingress.credential").toString());
@@ -47,7 +47,7 @@ final class IngressSetup extends ServiceSetup {
             throw otherCluster(data(), credential);
         }
         rejoins = given.filter(
-                        token -> token.expires().isAfter(surroundings.clock().instant()))
+                        token -> token.expires().isAfter(invocation.clock().instant()))
                 .isPresent();
         if (options.ip.isPresent() && hasJoined() && !rejoins) {
             warnings.add(
@@ -78,7 +78,7 @@ final class IngressSetup extends ServiceSetup {
 
     @Override
     CommandLine command() {
-        return new CommandLine(usesTraefik() ? new IngressVerb(surroundings) : new ProxyVerb(surroundings));
+        return new CommandLine(usesTraefik() ? new IngressVerb(invocation) : new ProxyVerb(invocation));
     }
 
     /** The masters return the same credential for the same address, unless it was revoked or lost in a restore. */
@@ -97,13 +97,13 @@ final class IngressSetup extends ServiceSetup {
                 ? MeshAddress.obtain(
                                 agent.get("data").map(Path::of).orElse(layout.data(HostService.agent)),
                                 cluster.masters(),
-                                surroundings)
+                                invocation)
                         .ip()
                 : options.ip.or(() -> HostAddress.towards(cluster.masters())).orElse("127.0.0.1");
         var request = ApiRequest.of(SetupApi.SET_UP_INGRESS)
                 .with(new SetupApi.IngressJoin(invitation.get().token(), address));
-        var issued = JoinRequests.send(cluster, request, surroundings);
-        HostFile.text(authority, Certificates.pem(cluster.authority(surroundings)), HostFile.Access.PUBLIC)
+        var issued = JoinRequests.send(cluster, request, invocation);
+        HostFile.text(authority, Certificates.pem(cluster.authority(invocation)), HostFile.Access.PUBLIC)
                 .write(user());
         HostFile.text(credential, issued.credential() + "\n", HostFile.Access.SECRET)
                 .write(user());

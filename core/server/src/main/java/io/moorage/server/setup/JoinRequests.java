@@ -3,7 +3,7 @@ package io.moorage.server.setup;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.PinnedCluster;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.ControlCharacters;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -16,13 +16,13 @@ final class JoinRequests {
 
     private JoinRequests() {}
 
-    static <R> R send(PinnedCluster cluster, ApiRequest<?, R> request, Surroundings surroundings)
+    static <R> R send(PinnedCluster cluster, ApiRequest<?, R> request, Invocation invocation)
             throws InterruptedException {
         long start = System.nanoTime();
         for (boolean first = true; ; first = false) {
             boolean last = System.nanoTime() - start > TIMEOUT.toNanos();
             try {
-                var response = cluster.client(surroundings).send(request);
+                var response = cluster.client(invocation).send(request);
                 // A conflict means that another ingress changed the launch policy at the same moment.
                 if (last || !(response.unavailable() || response.conflict())) {
                     if (response.ok()) {
@@ -41,7 +41,7 @@ final class JoinRequests {
                 }
             }
             if (first) {
-                surroundings
+                invocation
                         .err()
                         .println(ControlCharacters.escape("Waiting up to %d minutes for a leader at %s."
                                 .formatted(TIMEOUT.toMinutes(), cluster.urls())));

@@ -7,7 +7,7 @@ import io.moorage.cli.client.JoinTokenListing;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.PinnedCluster;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.master.settings.Setting;
 import io.moorage.master.setup.SetupRoutes;
 import io.moorage.protocol.api.SetupApi;
@@ -46,9 +46,9 @@ final class MasterSetup extends ServiceSetup {
     private final PinnedCluster self;
     private final boolean usesDefaultStore;
 
-    MasterSetup(SetupOptions options, Surroundings surroundings, Optional<Invitation> invitation)
+    MasterSetup(SetupOptions options, Invocation invocation, Optional<Invitation> invitation)
             throws IOException, InterruptedException {
-        super(HostService.master, options, surroundings);
+        super(HostService.master, options, invocation);
         config.setIfAbsent("data", layout.data(service).toString());
         config.setIfAbsent("cluster-secret", layout.etc("cluster.secret").toString());
         secretFile = Path.of(config.get("cluster-secret").orElseThrow());
@@ -124,7 +124,7 @@ final class MasterSetup extends ServiceSetup {
                 cluster,
                 ApiRequest.of(SetupApi.SET_UP_MASTER)
                         .with(new SetupApi.MasterJoin(invitation.get().token(), hostKey(invitation.get()))),
-                surroundings);
+                invocation);
         new TreeMap<>(shared.files()).forEach((flag, text) -> {
             if (flag.matches("[a-z-]+") && config.get(flag).isEmpty()) {
                 otherFiles.add(HostFile.text(layout.etc("master." + flag), text, HostFile.Access.SECRET));
@@ -149,7 +149,7 @@ final class MasterSetup extends ServiceSetup {
 
     /** A master's token works for one host. This key lets that host repeat its request after a failure or a dry run. */
     private String hostKey(Invitation invitation) throws IOException {
-        var file = surroundings.moorHome().resolve("join.key");
+        var file = invocation.moorHome().resolve("join.key");
         var key = Files.exists(file) ? ClusterSecret.read(file) : ClusterSecret.create(file);
         return HexFormat.of().formatHex(key.derive(invitation.token()));
     }
@@ -237,7 +237,7 @@ final class MasterSetup extends ServiceSetup {
 
     private String listedToken(HostService other) {
         var token = invite(other).token();
-        if (!(isReady() && JoinTokenListing.add(self, token, surroundings))
+        if (!(isReady() && JoinTokenListing.add(self, token, invocation))
                 && !warnings.contains(JoinTokenListing.UNLISTED)) {
             warnings.add(JoinTokenListing.UNLISTED);
         }
@@ -245,16 +245,16 @@ final class MasterSetup extends ServiceSetup {
     }
 
     Invitation invite(HostService other) {
-        return Invitation.create(other, secret, cluster(), surroundings.clock().instant());
+        return Invitation.create(other, secret, cluster(), invocation.clock().instant());
     }
 
     MasterClient asOwner() {
-        return self.client(surroundings).bearing(OwnerToken.of(secretFile, surroundings));
+        return self.client(invocation).bearing(OwnerToken.of(secretFile, invocation));
     }
 
     @Override
     CommandLine command() {
-        return new CommandLine(new MasterVerb(surroundings));
+        return new CommandLine(new MasterVerb(invocation));
     }
 
     @Override

@@ -53,7 +53,7 @@ record PlanApplier(HostPlan plan, HostLayout layout, Verb console) {
 
     /** An agent looks for Buildah at its start. It runs everything else even if builds fail. */
     private void installBuilder() throws InterruptedException {
-        var packages = BuilderPackages.of(console.surroundings().environment());
+        var packages = BuilderPackages.of(console.invocation().environment());
         if (layout.isSystem() && plan.hasAgent() && !packages.missing().isEmpty()) {
             console.say("Installing %s, to build images.".formatted(String.join(", ", packages.missing())));
             packages.install().ifPresent(console::warn);
@@ -100,9 +100,9 @@ record PlanApplier(HostPlan plan, HostLayout layout, Verb console) {
     }
 
     private void saveConnection(MasterSetup master) {
-        new Authorities(console.surroundings())
+        new Authorities(console.invocation())
                 .remember(Authority.of(master.secret).certificate());
-        new SavedConnection(master.cluster().urls(), Optional.of(master.secretFile)).write(console.surroundings());
+        new SavedConnection(master.cluster().urls(), Optional.of(master.secretFile)).write(console.invocation());
     }
 
     private void start(ServiceSetup setup) throws IOException, InterruptedException {
@@ -156,7 +156,7 @@ record PlanApplier(HostPlan plan, HostLayout layout, Verb console) {
         }
         if (setup instanceof AgentSetup) {
             version.append(
-                    BuilderPackages.of(console.surroundings().environment()).missing());
+                    BuilderPackages.of(console.invocation().environment()).missing());
         }
         return version.toString();
     }

@@ -4,7 +4,7 @@ import io.moorage.api.Blob;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.PinnedCluster;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.UserFile;
 import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginZip;
@@ -34,7 +34,7 @@ abstract class ServiceSetup {
 
     final HostService service;
     final SetupOptions options;
-    final Surroundings surroundings;
+    final Invocation invocation;
     final HostLayout layout;
     final ConfigText config;
     final String previousConfig;
@@ -43,10 +43,10 @@ abstract class ServiceSetup {
 
     final List<String> warnings = new ArrayList<>();
 
-    ServiceSetup(HostService service, SetupOptions options, Surroundings surroundings) {
+    ServiceSetup(HostService service, SetupOptions options, Invocation invocation) {
         this.service = service;
         this.options = options;
-        this.surroundings = surroundings;
+        this.invocation = invocation;
         layout = options.layout();
         previousConfig = read(layout.config(service)).text();
         config = new ConfigText(wasSetUp() ? previousConfig : TITLE + "\n" + previousConfig);
@@ -114,7 +114,7 @@ abstract class ServiceSetup {
         otherFiles.add(new HostFile(
                 file,
                 Blob.of(Files.readAllBytes(
-                        InstallableZip.shipped(id, surroundings).file())),
+                        InstallableZip.shipped(id, invocation).file())),
                 HostFile.Access.PUBLIC));
     }
 

@@ -47,7 +47,7 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
         if (plan.master().isPresent()) {
             printFile(
                     files,
-                    console.surroundings().moorHome(),
+                    console.invocation().moorHome(),
                     false,
                     "(your address, CA certificate and token for this cluster)");
         }
@@ -60,7 +60,7 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
                         .formatted(setup.service.unit()));
             }
         }
-        var packages = BuilderPackages.of(console.surroundings().environment()).missing();
+        var packages = BuilderPackages.of(console.invocation().environment()).missing();
         if (layout.isSystem() && plan.hasAgent() && !packages.isEmpty()) {
             console.say("Would install %s, to build images.".formatted(String.join(", ", packages)));
         }

@@ -5,7 +5,7 @@ import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.Verb;
 import io.moorage.master.tokens.TokenIssuer;
 import io.moorage.protocol.api.RulesApi;
@@ -36,15 +36,15 @@ public final class SetupVerb extends Verb {
     @Mixin
     private SetupOptions options = new SetupOptions();
 
-    public SetupVerb(Surroundings surroundings) {
-        super(surroundings);
+    public SetupVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
     protected ExitCode run() throws InterruptedException {
         try {
             checkHost();
-            var plan = HostPlan.of(options, surroundings());
+            var plan = HostPlan.of(options, invocation());
             var report = new SetupReport(plan, options.layout(), this);
             if (options.dryRun) {
                 report.printPlan();
@@ -83,7 +83,7 @@ public final class SetupVerb extends Verb {
 
     /** Saves a token for the operator, unless the saved one is still an administrator's. */
     private boolean signIn(MasterSetup master) {
-        var saved = MasterSearch.find(Optional.of(master.cluster().urls()), surroundings());
+        var saved = MasterSearch.find(Optional.of(master.cluster().urls()), invocation());
         if (saved.send(ApiRequest.of(RulesApi.GET_RULES)).ok()) {
             return true;
         }
@@ -97,7 +97,7 @@ public final class SetupVerb extends Verb {
         var owner = master.asOwner();
         var response = owner.send(request);
         if (response.ok()) {
-            Credential.save(owner, request.read(response).token(), surroundings());
+            Credential.save(owner, request.read(response).token(), invocation());
         }
         return response.ok();
     }

@@ -7,7 +7,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.Ttl;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.master.rules.LaunchPolicyEdits;
@@ -73,8 +73,8 @@ public final class TeamVerb extends OwnerVerb {
     @Option(names = "--ttl", paramLabel = "TIME", description = "token lifetime (default and limit: ${DEFAULT-VALUE})")
     private String ttl = "90d";
 
-    public TeamVerb(Surroundings surroundings) {
-        super(surroundings);
+    public TeamVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.RotatingMasters;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.Tokens;
@@ -29,12 +29,12 @@ public final class OwnerToken {
      * @param named the secret's file; else that of the master which {@code up} started here is looked for
      * @return nothing if there is none that this user may read
      */
-    public static Optional<String> make(Optional<Path> named, Surroundings surroundings) throws IOException {
-        var file = named.isPresent() ? named : found(surroundings);
+    public static Optional<String> make(Optional<Path> named, Invocation invocation) throws IOException {
+        var file = named.isPresent() ? named : found(invocation);
         return file.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Tokens(ClusterSecret.read(file.get()))
-                        .ownersFrom(surroundings.clock().instant()));
+                        .ownersFrom(invocation.clock().instant()));
     }
 
     /** Returns access to masters that this process started, with a fresh token for each request if they need one. */
@@ -43,29 +43,29 @@ public final class OwnerToken {
             IdentityConfig identity,
             BooleanSupplier needsToken,
             Path masterData,
-            Surroundings surroundings) {
+            Invocation invocation) {
         var clients = masters.stream()
-                .map(address -> new MasterClient(address, "--http").believing(new Authorities(surroundings)))
+                .map(address -> new MasterClient(address, "--http").believing(new Authorities(invocation)))
                 .toList();
         var secret = identity.secret().orElse(masterData.resolve("secret"));
         return new RotatingMasters(() -> needsToken.getAsBoolean()
                 ? clients.stream()
-                        .map(client -> client.bearing(of(secret, surroundings)))
+                        .map(client -> client.bearing(of(secret, invocation)))
                         .toList()
                 : clients);
     }
 
     /** By a secret that must be there. */
-    public static String of(Path secret, Surroundings surroundings) {
+    public static String of(Path secret, Invocation invocation) {
         try {
-            return make(Optional.of(secret), surroundings).orElseThrow();
+            return make(Optional.of(secret), invocation).orElseThrow();
         } catch (IOException unusable) {
             throw new UncheckedIOException(unusable);
         }
     }
 
-    private static Optional<Path> found(Surroundings surroundings) {
-        return CurrentMaster.read(surroundings).map(CurrentMaster::data).stream()
+    private static Optional<Path> found(Invocation invocation) {
+        return CurrentMaster.read(invocation).map(CurrentMaster::data).stream()
                 .flatMap(data -> Stream.of(data.resolve("master/secret"), data.resolve("secret")))
                 .filter(Files::isReadable)
                 .findFirst();

@@ -5,7 +5,7 @@ import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.SavedConnection;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
@@ -28,8 +28,8 @@ public abstract class OwnerVerb extends AskingVerb {
             description = "the master's secret file (default: the one created by 'moor up')")
     private Optional<Path> secret = Optional.empty();
 
-    protected OwnerVerb(Surroundings surroundings) {
-        super(surroundings);
+    protected OwnerVerb(Invocation invocation) {
+        super(invocation);
     }
 
     protected Answer send(ApiRequest<?, ?> request) {
@@ -39,7 +39,7 @@ public abstract class OwnerVerb extends AskingVerb {
             return answer;
         }
         try {
-            return OwnerToken.make(secret.or(() -> ofCluster(master)), surroundings())
+            return OwnerToken.make(secret.or(() -> ofCluster(master)), invocation())
                     .map(token -> master.bearing(token).send(request))
                     .orElse(answer);
         } catch (IOException unusable) {
@@ -53,8 +53,8 @@ public abstract class OwnerVerb extends AskingVerb {
     /** Where 'moor cluster init' or 'moor setup' puts the secret of masters that speak https. */
     private Optional<Path> ofCluster(MasterClient master) {
         return Stream.concat(
-                        Stream.of(surroundings().moorHome().resolve("cluster.secret")),
-                        SavedConnection.secretOfThisHost(surroundings()).stream())
+                        Stream.of(invocation().moorHome().resolve("cluster.secret")),
+                        SavedConnection.secretOfThisHost(invocation()).stream())
                 .filter(file -> master.address().secure() && Files.isReadable(file))
                 .filter(file -> master.cluster().stream().allMatch(cluster -> isSecretOf(cluster, file)))
                 .findFirst();

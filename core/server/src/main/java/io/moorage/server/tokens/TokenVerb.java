@@ -9,7 +9,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.LearnedMasters;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.TokenSession;
 import io.moorage.cli.command.Ttl;
 import io.moorage.cli.text.Table;
@@ -102,8 +102,8 @@ public final class TokenVerb extends OwnerVerb {
             description = "for keep: the token file; an existing one keeps its owner and mode")
     private Optional<Path> to = Optional.empty();
 
-    public TokenVerb(Surroundings surroundings) {
-        super(surroundings);
+    public TokenVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -128,8 +128,8 @@ public final class TokenVerb extends OwnerVerb {
         var token = created.token();
         if (save) {
             var master = master().bearing(token);
-            var file = Credential.save(master, token, surroundings());
-            MasterSearch.rememberMembers(master, surroundings());
+            var file = Credential.save(master, token, invocation());
+            MasterSearch.rememberMembers(master, invocation());
             say("Saved the token for '%s' in '%s'. moor will use it for %s until %s."
                     .formatted(
                             principal,
@@ -197,10 +197,10 @@ public final class TokenVerb extends OwnerVerb {
                 throw FailedException.usage(
                         "Invalid value for --to.", "It must be a regular file other than the credential.", example);
             }
-            var writer = new TokenFileWriter(session, new LearnedMasters(allMasters(), surroundings()), to.get());
+            var writer = new TokenFileWriter(session, new LearnedMasters(allMasters(), invocation()), to.get());
             writer.start();
             Stopping.onSignal(
-                    writer, new CompletableFuture<>(), surroundings(), () -> "Stopped renewing the token.", () -> {
+                    writer, new CompletableFuture<>(), invocation(), () -> "Stopped renewing the token.", () -> {
                         answerLine(Json.object().put("file", to.get().toString()));
                         say("Keeping a token in '%s' until this command is stopped.".formatted(to.get()));
                     });

@@ -5,7 +5,7 @@ import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.Words;
@@ -38,8 +38,8 @@ public final class DownVerb extends Verb implements LossConfirmation.Flag {
     @Option(names = "--yes", description = "with --purge: " + LossConfirmation.YES)
     private boolean yes;
 
-    public DownVerb(Surroundings surroundings) {
-        super(surroundings);
+    public DownVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -55,9 +55,9 @@ public final class DownVerb extends Verb implements LossConfirmation.Flag {
                     "Tasks cannot be recovered once their data is deleted.",
                     "Pass only one of them.");
         }
-        Optional<CurrentMaster> current = CurrentMaster.read(surroundings());
+        Optional<CurrentMaster> current = CurrentMaster.read(invocation());
         Path folder = data.or(() -> current.map(CurrentMaster::data))
-                .orElseGet(() -> surroundings().moorHome().resolve("data"))
+                .orElseGet(() -> invocation().moorHome().resolve("data"))
                 .toAbsolutePath()
                 .normalize();
         var inDocker = new UpFiles(folder)
@@ -73,7 +73,7 @@ public final class DownVerb extends Verb implements LossConfirmation.Flag {
             confirmed.addAll(losses);
         };
         Down.Report report = purge ? new Down(folder).purge(confirm) : new Down(folder).run(keepTasks);
-        current.filter(c -> c.data().equals(folder)).ifPresent(c -> c.forget(surroundings()));
+        current.filter(c -> c.data().equals(folder)).ifPresent(c -> c.forget(invocation()));
         answer(Json.object()
                 .put("data", folder.toString())
                 .put("stopped", report.pid().isPresent())

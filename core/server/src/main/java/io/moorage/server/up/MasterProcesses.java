@@ -5,7 +5,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.server.options.ConfigFile;
 import io.moorage.server.process.Background;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class MasterProcesses implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int SIGNAL_EXIT_MIN = 128;
 
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final UpFlags flags;
     private final List<MasterAddress> addresses;
     private final LocalMasters local;
@@ -43,8 +43,8 @@ final class MasterProcesses implements AutoCloseable {
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private boolean closed;
 
-    MasterProcesses(Surroundings surroundings, UpFlags flags, List<MasterAddress> addresses) {
-        this.surroundings = surroundings;
+    MasterProcesses(Invocation invocation, UpFlags flags, List<MasterAddress> addresses) {
+        this.invocation = invocation;
         this.flags = flags;
         this.addresses = addresses;
         this.local = new LocalMasters(flags.data());
@@ -125,7 +125,7 @@ final class MasterProcesses implements AutoCloseable {
     private boolean isReady(MasterAddress address) {
         try {
             return new MasterClient(address, "up")
-                    .believing(new Authorities(surroundings))
+                    .believing(new Authorities(invocation))
                     .get("/moorage/v1/ready")
                     .ok();
         } catch (FailedException starting) {
@@ -150,7 +150,7 @@ final class MasterProcesses implements AutoCloseable {
         arguments.add("--config=" + settingsFile());
         var log = local.directory(index).resolve("master.log");
         long logStart = Background.size(log);
-        var process = Background.start(surroundings, arguments, log);
+        var process = Background.start(invocation, arguments, log);
         processes.put(index, process);
         Thread.startVirtualThread(() -> {
             int code = process.onExit().join().exitValue();
@@ -167,7 +167,7 @@ final class MasterProcesses implements AutoCloseable {
     }
 
     private void failed(int index, String reason) {
-        surroundings.err().println("moor: " + reason);
+        invocation.err().println("moor: " + reason);
         firstFailure.complete(reason);
         processes.remove(index);
         if (processes.isEmpty()) {

@@ -16,7 +16,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.WorkloadReport;
@@ -52,7 +52,7 @@ public final class Up implements AutoCloseable {
     private static final long LOOK_MILLIS = 10;
     private static final long LOOK_DOWN_MILLIS = 250;
 
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final UpFlags flags;
     private final UpFiles files;
     private final boolean crashed;
@@ -66,8 +66,8 @@ public final class Up implements AutoCloseable {
     private List<String> warnings = List.of();
     private boolean closed;
 
-    private Up(Surroundings surroundings, UpFlags flags) throws InterruptedException {
-        this.surroundings = surroundings;
+    private Up(Invocation invocation, UpFlags flags) throws InterruptedException {
+        this.invocation = invocation;
         this.flags = flags;
         this.files = new UpFiles(flags.data());
         crashed = files.read().isPresent();
@@ -76,7 +76,7 @@ public final class Up implements AutoCloseable {
         log = HostLog.into(flags.data().resolve("log").resolve("moorage.log"));
         parts.add(log);
         try (var first = new FirstAgent(flags.agent(), files.agentData(1, flags.agents()))) {
-            masters = UpMasters.start(surroundings, flags, log, first::prepareInBackground);
+            masters = UpMasters.start(invocation, flags, log, first::prepareInBackground);
             parts.add(masters.running());
             current = new CurrentMaster(masters.addresses().getFirst(), flags.data());
             files.write(record(false, ""));
@@ -89,18 +89,18 @@ public final class Up implements AutoCloseable {
                         RestoreVerb.isHeld(client()) ? Stream.of(RestoreHold.MESSAGE) : Stream.empty())
                 .toList();
         // First: whoever waits for 'ready' looks here next.
-        current.write(surroundings);
+        current.write(invocation);
         files.write(record(true, recovered));
     }
 
     /** Starts all of it; returns when it is ready. */
-    public static Up start(Surroundings surroundings, UpFlags flags) throws InterruptedException {
+    public static Up start(Invocation invocation, UpFlags flags) throws InterruptedException {
         prepareStart(
                 new UpFiles(flags.data()),
                 flags.masters().orElse(1),
                 flags.agents(),
                 flags.agent().retention().limits().manageDisk());
-        return new Up(surroundings, flags);
+        return new Up(invocation, flags);
     }
 
     /** Rejects a second start, deletes old sandboxes if the disk is full, and claims the servers' directories. */
@@ -137,7 +137,7 @@ public final class Up implements AutoCloseable {
 
     public MasterApi masterApi() {
         return OwnerToken.access(
-                masters.addresses(), flags.master().identity(), () -> true, files.masterData(), surroundings);
+                masters.addresses(), flags.master().identity(), () -> true, files.masterData(), invocation);
     }
 
     private UpFiles.Record record(boolean ready, String found) {
@@ -179,7 +179,7 @@ public final class Up implements AutoCloseable {
 
     private Agent startAgent(int number, AgentPart part) throws InterruptedException {
         return part.start(
-                surroundings,
+                invocation,
                 flags.agent().hostnameOf(number, flags.agents(), files.agentData(number, flags.agents())),
                 shares.get(number - 1),
                 new AgentMasters(masters.addresses()),
@@ -208,7 +208,7 @@ public final class Up implements AutoCloseable {
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
-        surroundings
+        invocation
                 .err()
                 .println(
                         "moor: the agent in '%s' was marked gone. Starting a new agent; the old data was moved to '%s'."
@@ -311,10 +311,10 @@ public final class Up implements AutoCloseable {
 
     /** Its master may ask who this is; it has the secret at hand. */
     private MasterClient client() {
-        var client = new MasterClient(current.address(), "up").believing(new Authorities(surroundings));
+        var client = new MasterClient(current.address(), "up").believing(new Authorities(invocation));
         var identity = flags.master().identity();
         return client.bearing(
-                OwnerToken.of(identity.secret().orElse(files.masterData().resolve("secret")), surroundings));
+                OwnerToken.of(identity.secret().orElse(files.masterData().resolve("secret")), invocation));
     }
 
     /** Done with a sentence when its master could not go on; nothing is decided any more. */
@@ -367,7 +367,7 @@ public final class Up implements AutoCloseable {
             try {
                 part.close();
             } catch (Exception broken) {
-                surroundings.err().println("moor: a component did not stop cleanly: " + broken);
+                invocation.err().println("moor: a component did not stop cleanly: " + broken);
             }
         }
         files.remove();

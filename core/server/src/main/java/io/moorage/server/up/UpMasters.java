@@ -1,7 +1,7 @@
 package io.moorage.server.up;
 
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.server.master.RunningMaster;
 import java.util.List;
@@ -22,14 +22,14 @@ record UpMasters(
      *
      * @param beforeSingle runs just before a single master starts
      */
-    static UpMasters start(Surroundings surroundings, UpFlags flags, ProcessLog log, Runnable beforeSingle)
+    static UpMasters start(Invocation invocation, UpFlags flags, ProcessLog log, Runnable beforeSingle)
             throws InterruptedException {
         var addresses = MasterLayout.prepare(flags);
         if (!addresses.isEmpty()) {
-            return new MasterProcesses(surroundings, flags, addresses).start();
+            return new MasterProcesses(invocation, flags, addresses).start();
         }
         beforeSingle.run();
-        var running = RunningMaster.start(surroundings, flags.master(), config -> config.needingAgent(true), log);
+        var running = RunningMaster.start(invocation, flags.master(), config -> config.needingAgent(true), log);
         var master = running.master();
         return new UpMasters(List.of(running.address()), master.ready(), master.ended(), master);
     }

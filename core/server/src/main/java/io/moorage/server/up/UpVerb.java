@@ -3,7 +3,7 @@ package io.moorage.server.up;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.Failures;
 import io.moorage.cli.text.Words;
 import io.moorage.master.settings.Settings;
@@ -83,8 +83,8 @@ public final class UpVerb extends HostVerb {
     @Mixin
     private DnsOption dns = new DnsOption();
 
-    public UpVerb(Surroundings surroundings) {
-        super(surroundings);
+    public UpVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -108,7 +108,7 @@ public final class UpVerb extends HostVerb {
         return Detaching.isExpected() && !trial ? detached(startedAt) : inBackground(startedAt);
     }
 
-    private Up start(Surroundings surroundings) throws InterruptedException {
+    private Up start(Invocation invocation) throws InterruptedException {
         applyLogFormat();
         var ofMaster = master.flags(this, new UpFiles(data()).masterData(), domain.domain());
         var flags = new UpFlags(
@@ -127,17 +127,17 @@ public final class UpVerb extends HostVerb {
                 masters,
                 masterArguments());
         var names = dns.listen(this);
-        Up up = Up.start(surroundings, flags);
+        Up up = Up.start(invocation, flags);
         names.ifPresent(server -> server.follow(up.masterApi()));
         return up;
     }
 
     private ExitCode inForeground(long startedAt) throws InterruptedException {
-        Up up = start(surroundings());
+        Up up = start(invocation());
         answerLine(up.json());
         sayReady(up.address().url(), up.recovered(), up.warnings(), startedAt);
         if (!trial) {
-            serve(up, surroundings(), () -> {});
+            serve(up, invocation(), () -> {});
         } else if (TrainingLaunch.isRequested()) {
             TrainingLaunch.run(up, data());
         } else {
@@ -146,12 +146,12 @@ public final class UpVerb extends HostVerb {
         return ExitCode.OK;
     }
 
-    private void serve(Up up, Surroundings surroundings, Runnable stoppable) throws InterruptedException {
-        StartCache.makeUnlessUsed(surroundings);
+    private void serve(Up up, Invocation invocation, Runnable stoppable) throws InterruptedException {
+        StartCache.makeUnlessUsed(invocation);
         Stopping.onSignal(
                 up,
                 up.ended(),
-                surroundings,
+                invocation,
                 () ->
                         "Stopped. Tasks keep running; recover them with 'moor up' or kill them with 'moor down --data %s'."
                                 .formatted(data()),
@@ -187,7 +187,7 @@ public final class UpVerb extends HostVerb {
         var files = new UpFiles(data());
         Up.prepareStart(files, masters.orElse(1), agents, options.managesDisk());
         long logBefore = Background.size(files.log());
-        Process process = Background.start(surroundings(), arguments(), files.log());
+        Process process = Background.start(invocation(), arguments(), files.log());
         Optional<UpFiles.Record> ready = awaitReady(files, process);
         if (ready.isEmpty()) {
             boolean ended = !process.isAlive();
@@ -205,7 +205,7 @@ public final class UpVerb extends HostVerb {
         var files = new UpFiles(data());
         Up.prepareStart(files, masters.orElse(1), agents, options.managesDisk());
         long logBefore = Background.size(files.log());
-        var detaching = new Detaching(surroundings(), files.log());
+        var detaching = new Detaching(invocation(), files.log());
         var logging = detaching.logging();
         var starting = new FutureTask<>(() -> start(logging));
         new Thread(starting, "up-start").start();
@@ -265,7 +265,7 @@ public final class UpVerb extends HostVerb {
     /** What this process was called with, but for --detach. */
     private List<String> arguments() {
         var arguments = new ArrayList<>(List.of("up"));
-        arguments.addAll(surroundings().arguments().stream()
+        arguments.addAll(invocation().arguments().stream()
                 .skip(1)
                 .filter(argument -> !argument.equals("--detach"))
                 .toList());

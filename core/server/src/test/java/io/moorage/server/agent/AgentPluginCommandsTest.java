@@ -10,7 +10,7 @@ import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.server.plugins.LocalAgents;
 import java.io.IOException;
@@ -69,15 +69,15 @@ class AgentPluginCommandsTest {
 
     @Test
     void shouldNotFindADeadAgentWhosePidIsReused() throws Exception {
-        var surroundings = Surroundings.ofThisProcess();
+        var invocation = Invocation.ofThisProcess();
         try (var unused = DataLock.take(data)) {
-            assertThat(LocalAgents.find(Optional.of(data), surroundings).directories())
+            assertThat(LocalAgents.find(Optional.of(data), invocation).directories())
                     .containsExactly(data);
         }
 
         Files.writeString(data.resolve("agent.pid"), ProcessHandle.current().pid() + "\n");
 
-        assertThat(LocalAgents.find(Optional.of(data), surroundings).directories())
+        assertThat(LocalAgents.find(Optional.of(data), invocation).directories())
                 .isEmpty();
     }
 

@@ -2,7 +2,7 @@ package io.moorage.server.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.master.Master;
 import io.moorage.master.MasterConfig;
 import io.moorage.master.identity.Acls;
@@ -28,7 +28,7 @@ class JoiningTest {
     void shouldGetACertificateForItsOwnAddressOrElseForTheRoutedOne(@TempDir Path home) throws Exception {
         // given
         var secret = ClusterSecret.create(home.resolve("secret"));
-        var user = new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of());
+        var user = new Invocation(System.out, System.err, Map.of(), home, InstantSource.system(), List.of());
         try (var master = Master.start(MasterConfig.in(home.resolve("data"))
                 .listeningOn(HttpConfig.on("127.0.0.1", 0))
                 .withGridPort(0)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -56,6 +56,6 @@ class MeshOptionTest {
     private Optional<MeshAddress> address(String... flags) throws InterruptedException {
         var masters = new AgentMasters(List.of(new MasterAddress("127.0.0.1", 1)));
         return CommandLine.populateCommand(new MeshOption(), flags)
-                .address(data, masters, Optional.empty(), Surroundings.ofThisProcess());
+                .address(data, masters, Optional.empty(), Invocation.ofThisProcess());
     }
 }

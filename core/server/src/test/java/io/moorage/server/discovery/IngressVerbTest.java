@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.discovery.traefik.IngressSettings;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -44,7 +44,7 @@ class IngressVerbTest {
 
     private IngressSettings settings(String flags) {
         var verb = new IngressVerb(
-                new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
+                new Invocation(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
         new CommandLine(verb).parseArgs(flags.split(" ", -1));
         return verb.settings();
     }

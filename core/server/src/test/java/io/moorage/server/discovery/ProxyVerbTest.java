@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.discovery.proxy.ProxyConfig;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
@@ -93,7 +93,7 @@ class ProxyVerbTest {
 
     private ProxyVerb verb(String flags) {
         var verb = new ProxyVerb(
-                new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
+                new Invocation(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
         new CommandLine(verb).parseArgs(flags.split(" ", -1));
         return verb;
     }

@@ -3,7 +3,7 @@ package io.moorage.server.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.master.MasterConfig;
 import io.moorage.master.settings.Settings;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class TlsOptionsTest {
     private static MasterConfig parse(String flags) {
         var home = Path.of("/nowhere");
         var verb = new MasterVerb(
-                new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
+                new Invocation(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
         return CommandLine.populateCommand(new MasterOptions(), flags.split(" ", -1))
                 .flags(CommandLine.populateCommand(verb), home, Optional.empty())
                 .config();

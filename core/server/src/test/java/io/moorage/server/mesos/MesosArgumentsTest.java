@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,8 +26,8 @@ class MesosArgumentsTest {
 
     private List<String> translated(Map<String, String> environment, String... arguments) {
         var err = new PrintStream(errors, true, StandardCharsets.UTF_8);
-        var surroundings = new Surroundings(err, err, environment, Path.of("/"), () -> Instant.EPOCH, List.of());
-        return List.of(MesosArguments.translate(surroundings, arguments));
+        var invocation = new Invocation(err, err, environment, Path.of("/"), () -> Instant.EPOCH, List.of());
+        return List.of(MesosArguments.translate(invocation, arguments));
     }
 
     private List<String> translated(String... arguments) {

@@ -2,7 +2,7 @@ package io.moorage.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ class BackgroundTest {
     @Test
     void shouldPassOnWhatThisProcessRunsWith() {
         // when
-        var flags = Background.flags(surroundings(Map.of()));
+        var flags = Background.flags(invocation(Map.of()));
 
         // then
         assertThat(flags)
@@ -35,16 +35,16 @@ class BackgroundTest {
         System.setProperty(Background.FLAGS, "-Xmx256m\n-XX:AOTCache=/a b/start\n-Dmoorage.home=/a b");
 
         // when
-        var flags = Background.flags(surroundings(Map.of()));
-        var declined = Background.flags(surroundings(Map.of("MOOR_NO_CACHE", "1")));
+        var flags = Background.flags(invocation(Map.of()));
+        var declined = Background.flags(invocation(Map.of("MOOR_NO_CACHE", "1")));
 
         // then
         assertThat(flags).containsExactly("-Xmx256m", "-XX:AOTCache=/a b/start", "-Dmoorage.home=/a b");
         assertThat(declined).containsExactly("-Xmx256m", "-Dmoorage.home=/a b");
     }
 
-    private static Surroundings surroundings(Map<String, String> environment) {
+    private static Invocation invocation(Map<String, String> environment) {
         var nowhere = new PrintStream(PrintStream.nullOutputStream());
-        return new Surroundings(nowhere, nowhere, environment, Path.of("/nowhere"), InstantSource.system(), List.of());
+        return new Invocation(nowhere, nowhere, environment, Path.of("/nowhere"), InstantSource.system(), List.of());
     }
 }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.PinnedCluster;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.master.backup.BackupCipher;
 import io.moorage.master.stores.StoreDirectory;
 import io.moorage.protocol.api.SetupApi;
@@ -145,7 +145,7 @@ class SetupEndToEndTest {
             var master = first.start(service);
             PROCESSES.add(master);
             var client = PinnedCluster.of(List.of(address), join.cluster().fingerprint())
-                    .client(Surroundings.ofThisProcess());
+                    .client(Invocation.ofThisProcess());
             Await.until(
                     "the restored master accepts the kept token",
                     () -> client.answers()
@@ -246,7 +246,7 @@ class SetupEndToEndTest {
 
         assertThat(host.setup("master", "--join", expired).errors()).contains("The token expired at 1970");
         assertThat(host.setup("master", "--join", relabeled).errors()).contains("not this cluster's setup token");
-        assertThat(cluster.client(Surroundings.ofThisProcess()).send(request).status())
+        assertThat(cluster.client(Invocation.ofThisProcess()).send(request).status())
                 .isEqualTo(403);
         assertThat(host.root).doesNotExist();
     }

@@ -23,7 +23,7 @@ final class Completion {
     }
 
     /**
-     * The surroundings of a value.
+     * The invocation of a value.
      *
      * @param complete the object from which defaults are computed
      * @param inherited if present, each next object is a scope itself, and has these complete values unless it has its own

@@ -7,7 +7,7 @@ import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.codec.DiskFiles;
 import io.moorage.server.agent.RuntimeChoice;
 import io.moorage.server.process.StartCache;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** An {@code up} of the benchmark's own, on a free port and data of its own; none of its processes is left after {@link #close}. */
 public final class BenchCluster implements AutoCloseable {
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final ClusterAccess access;
     private final Path caches;
     private final Path folder;
@@ -35,21 +35,21 @@ public final class BenchCluster implements AutoCloseable {
     private final Cleanup cleanup;
     private boolean removed;
 
-    private BenchCluster(Surroundings user, Path folder, boolean temporary, boolean tls) throws IOException {
+    private BenchCluster(Invocation user, Path folder, boolean temporary, boolean tls) throws IOException {
         access = new ClusterAccess(folder, user, tls);
-        surroundings = access.surroundings();
+        invocation = access.invocation();
         caches = user.moorHome().resolve("cache");
         this.folder = folder;
         this.temporary = temporary;
-        cleanup = new Cleanup(this::remove, surroundings.err());
+        cleanup = new Cleanup(this::remove, invocation.err());
     }
 
     /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs until the next run. */
-    public static BenchCluster in(Optional<Path> data, Surroundings surroundings, boolean tls) throws IOException {
+    public static BenchCluster in(Optional<Path> data, Invocation invocation, boolean tls) throws IOException {
         Path folder = data.isPresent()
                 ? Files.createDirectories(data.get().toAbsolutePath())
                 : Files.createTempDirectory("moor-bench-");
-        var cluster = new BenchCluster(surroundings, folder, data.isEmpty(), tls);
+        var cluster = new BenchCluster(invocation, folder, data.isEmpty(), tls);
         if (Files.exists(cluster.data())) {
             cluster.purge();
         }
@@ -58,12 +58,12 @@ public final class BenchCluster implements AutoCloseable {
 
     /** Starts it; returns when it is ready, with how many milliseconds that took. */
     public double start(RuntimeChoice runtime) {
-        return start(runtime, surroundings.environment());
+        return start(runtime, invocation.environment());
     }
 
     /** The same, with the start-up cache if there is one, or without. */
     public double start(boolean cache) {
-        var environment = new HashMap<>(surroundings.environment());
+        var environment = new HashMap<>(invocation.environment());
         environment.put(StartCache.DECLINED, cache ? "" : "1");
         return start(RuntimeChoice.process, environment);
     }
@@ -72,7 +72,7 @@ public final class BenchCluster implements AutoCloseable {
     public void startWithResources(String resources, String... flags) {
         start(
                 RuntimeChoice.process,
-                surroundings.environment(),
+                invocation.environment(),
                 Stream.concat(Stream.of("--resources", resources), Stream.of(flags))
                         .toArray(String[]::new));
     }
@@ -92,12 +92,12 @@ public final class BenchCluster implements AutoCloseable {
 
     /** Starts three master processes and an agent. */
     public LocalMasters startThreeMasters() {
-        start(RuntimeChoice.process, surroundings.environment(), "--masters=3");
+        start(RuntimeChoice.process, invocation.environment(), "--masters=3");
         return new LocalMasters(data());
     }
 
     public void stop() {
-        moor(surroundings.environment(), "down", "--data", data().toString());
+        moor(invocation.environment(), "down", "--data", data().toString());
     }
 
     public MasterClient master() {
@@ -120,7 +120,7 @@ public final class BenchCluster implements AutoCloseable {
 
     /** Returns a command of the real launcher for this cluster, with the user's startup caches. */
     public ProcessBuilder launcher(String... arguments) throws IOException {
-        var link = Files.createDirectories(surroundings.moorHome()).resolve("cache");
+        var link = Files.createDirectories(invocation.moorHome()).resolve("cache");
         if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
             Files.createSymbolicLink(link, Files.createDirectories(caches));
         }
@@ -128,7 +128,7 @@ public final class BenchCluster implements AutoCloseable {
         builder.command().addAll(List.of(arguments));
         builder.environment().remove(Credential.VARIABLE);
         builder.environment().put("MOOR_MASTER", endpoint().url());
-        builder.environment().put("HOME", surroundings.home().toString());
+        builder.environment().put("HOME", invocation.home().toString());
         return builder;
     }
 
@@ -165,7 +165,7 @@ public final class BenchCluster implements AutoCloseable {
 
     /** Runs a verb that asks this cluster, and returns its output. */
     public String moor(String... arguments) {
-        return moor(surroundings.environment(), arguments);
+        return moor(invocation.environment(), arguments);
     }
 
     /** Synchronized, so that a removal at exit neither overtakes a start nor is followed by one. */
@@ -176,8 +176,8 @@ public final class BenchCluster implements AutoCloseable {
         }
         var printed = new ByteArrayOutputStream();
         var stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        var quiet = new Surroundings(
-                stream, stream, environment, surroundings.home(), surroundings.clock(), List.of(arguments));
+        var quiet = new Invocation(
+                stream, stream, environment, invocation.home(), invocation.clock(), List.of(arguments));
         int code = Moor.run(quiet, arguments);
         if (code != 0) {
             throw FailedException.refused(

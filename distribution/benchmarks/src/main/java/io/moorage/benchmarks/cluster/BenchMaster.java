@@ -3,7 +3,7 @@ package io.moorage.benchmarks.cluster;
 import io.moorage.benchmarks.report.ProcessFigures;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.codec.DiskFiles;
 import io.moorage.server.process.Background;
 import java.io.IOException;
@@ -46,14 +46,14 @@ public final class BenchMaster implements AutoCloseable {
                 new ArrayList<>(List.of("master", "--http=127.0.0.1:" + port, "--data=" + folder.resolve("master")));
         arguments.addAll(access.flags());
         arguments.addAll(options);
-        process = Background.start(access.surroundings(), flags(), arguments, folder.resolve("master.log"));
-        cleanup = new Cleanup(this::remove, access.surroundings().err());
+        process = Background.start(access.invocation(), flags(), arguments, folder.resolve("master.log"));
+        cleanup = new Cleanup(this::remove, access.invocation().err());
     }
 
     /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs. */
-    public static BenchMaster start(Optional<Path> data, Surroundings surroundings, boolean tls, String... options)
+    public static BenchMaster start(Optional<Path> data, Invocation invocation, boolean tls, String... options)
             throws IOException {
-        var master = launch(data, surroundings, tls, freePort(), List.of(options));
+        var master = launch(data, invocation, tls, freePort(), List.of(options));
         try {
             master.awaitReady();
             return master;
@@ -65,10 +65,10 @@ public final class BenchMaster implements AutoCloseable {
 
     /** Starts a master without waiting for it, because one of several is not ready without the others. */
     public static BenchMaster launch(
-            Optional<Path> data, Surroundings surroundings, boolean tls, int port, List<String> options)
+            Optional<Path> data, Invocation invocation, boolean tls, int port, List<String> options)
             throws IOException {
         var folder = createFolder(data);
-        return new BenchMaster(folder, data.isEmpty(), new ClusterAccess(folder, surroundings, tls), port, options);
+        return new BenchMaster(folder, data.isEmpty(), new ClusterAccess(folder, invocation, tls), port, options);
     }
 
     /** Starts another master of the same cluster, without waiting for it. */
@@ -133,9 +133,9 @@ public final class BenchMaster implements AutoCloseable {
         return access.endpoint(port);
     }
 
-    /** Returns the surroundings in which a command trusts this master and has its token. */
-    public Surroundings surroundings() {
-        return access.surroundings();
+    /** Returns the invocation in which a command trusts this master and has its token. */
+    public Invocation invocation() {
+        return access.invocation();
     }
 
     public ProcessFigures figures() {

@@ -6,7 +6,7 @@ import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.protocol.api.TokenApi;
 import io.moorage.server.tokens.OwnerToken;
 import io.moorage.trust.Authority;
@@ -33,16 +33,16 @@ import javax.net.ssl.TrustManager;
 final class ClusterAccess {
     private static final Duration TOKEN_LIFE = Duration.ofDays(1);
 
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final Path secret;
     private final Optional<SSLContext> context;
     private Optional<String> token = Optional.empty();
 
-    ClusterAccess(Path folder, Surroundings user, boolean tls) throws IOException {
+    ClusterAccess(Path folder, Invocation user, boolean tls) throws IOException {
         var environment = new HashMap<>(user.environment());
         environment.keySet().removeAll(Set.of("MOOR_MASTER", Credential.VARIABLE));
         var home = Files.createDirectories(folder.resolve("home"));
-        surroundings = new Surroundings(user.out(), user.err(), environment, home, user.clock(), List.of());
+        invocation = new Invocation(user.out(), user.err(), environment, home, user.clock(), List.of());
         secret = folder.resolve("cluster.secret");
         context = tls ? Optional.of(createContext()) : Optional.empty();
     }
@@ -50,9 +50,9 @@ final class ClusterAccess {
     /** The context has one agent certificate, which all simulated agents share. */
     private SSLContext createContext() throws IOException {
         var authority = Authority.of(Files.exists(secret) ? ClusterSecret.read(secret) : ClusterSecret.create(secret));
-        new Authorities(surroundings).remember(authority.certificate());
+        new Authorities(invocation).remember(authority.certificate());
         var key = Identity.newKey();
-        var clock = surroundings.clock();
+        var clock = invocation.clock();
         var certificate =
                 authority.issue(key.getPublic(), new Peer(PeerRole.AGENT, "bench"), List.of(), clock.instant());
         var agent = new Identity(key.getPrivate(), certificate, authority.certificate());
@@ -68,9 +68,9 @@ final class ClusterAccess {
         }
     }
 
-    /** Returns the surroundings of the cluster's servers and clients. */
-    Surroundings surroundings() {
-        return surroundings;
+    /** Returns the invocation of the cluster's servers and clients. */
+    Invocation invocation() {
+        return invocation;
     }
 
     /** Returns the flags of {@code up} and {@code master}. The benchmarks connect to instances directly. */
@@ -85,7 +85,7 @@ final class ClusterAccess {
 
     MasterClient anonymous(int port) {
         return new MasterClient(new MasterAddress("127.0.0.1", port, context.isPresent()), "bench")
-                .believing(new Authorities(surroundings));
+                .believing(new Authorities(invocation));
     }
 
     /** Creates and saves the token through a master that is ready, unless that has been done. */
@@ -96,12 +96,12 @@ final class ClusterAccess {
         var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
                 .with(new TokenApi.TokenRequest(
                         "bench", TOKEN_LIFE.toSeconds(), Optional.empty(), Optional.empty(), Optional.of(true)));
-        var owner = anonymous(port).bearing(OwnerToken.of(secret, surroundings));
+        var owner = anonymous(port).bearing(OwnerToken.of(secret, invocation));
         var created = request.read(owner.send(request).orFail("Cannot create a token.", "Run the benchmark again."));
         token = Optional.of(created.token());
         // Saved for the whole cluster, because a restart changes the port.
         Credential.save(
-                MasterSearch.find(Optional.of(owner.address().url()), surroundings), created.token(), surroundings);
+                MasterSearch.find(Optional.of(owner.address().url()), invocation), created.token(), invocation);
     }
 
     synchronized MasterClient client(int port) {

@@ -3,7 +3,7 @@ package io.moorage.benchmarks.cluster;
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,14 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class StoreCluster implements AutoCloseable {
     public static final List<String> AGENTS = List.of("one", "two");
 
-    private final Surroundings user;
+    private final Invocation user;
     private final Path folder;
     private final boolean temporary;
     private final Map<String, Process> agents = new ConcurrentHashMap<>();
     private final Cleanup cleanup;
     private volatile Optional<BenchMaster> master = Optional.empty();
 
-    public StoreCluster(Optional<Path> data, Surroundings user) throws IOException {
+    public StoreCluster(Optional<Path> data, Invocation user) throws IOException {
         this.user = user;
         temporary = data.isEmpty();
         var parent = Files.createDirectories(data.orElse(Path.of(System.getProperty("java.io.tmpdir"))));
@@ -69,11 +69,11 @@ public final class StoreCluster implements AutoCloseable {
 
     /** Runs a client command. */
     public void moor(String... arguments) throws IOException {
-        var own = master.orElseThrow().surroundings();
+        var own = master.orElseThrow().invocation();
         var environment = new HashMap<>(own.environment());
         environment.put("MOOR_MASTER", master().address().url());
         if (Moor.run(
-                        new Surroundings(
+                        new Invocation(
                                 user.err(), user.err(), environment, own.home(), own.clock(), List.of(arguments)),
                         arguments)
                 != 0) {

@@ -69,7 +69,7 @@ public final class BrowserTab implements AutoCloseable, WebSocket.Listener {
         if (master.endpoint().tls().isPresent()) {
             // Chromium then accepts certificates of the cluster's CA.
             command.add("--ignore-certificate-errors-spki-list="
-                    + new Authorities(master.surroundings())
+                    + new Authorities(master.invocation())
                             .known().stream()
                                     .map(hex -> Base64.getEncoder()
                                             .encodeToString(HexFormat.of().parseHex(hex)))

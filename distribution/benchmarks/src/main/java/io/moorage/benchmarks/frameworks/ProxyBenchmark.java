@@ -58,7 +58,7 @@ final class ProxyBenchmark implements AutoCloseable {
         int httpPort = BenchMaster.freePort();
         var log = Files.createTempFile("moor-bench-proxy-", ".log");
         var proxy = Background.start(
-                master.surroundings(),
+                master.invocation(),
                 List.of("-XX:+UseSerialGC", "-Xms32m"),
                 List.of(
                         "proxy",

@@ -111,7 +111,7 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
         report.put("proxyFlags", String.join(" ", flags));
         report.put("proxyTls", OpenSsl.isAvailable() ? OpenSsl.versionString() : "JDK"); // It has this class path.
         var process = started(Background.start(
-                master.surroundings(), flags, List.of(arguments.split(" ", -1)), servers.log("proxy")));
+                master.invocation(), flags, List.of(arguments.split(" ", -1)), servers.log("proxy")));
         awaitPort("proxy", process, http);
         return new Proxy("proxy", process, http, https);
     }

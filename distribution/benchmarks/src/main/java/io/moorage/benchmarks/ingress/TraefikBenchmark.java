@@ -39,7 +39,7 @@ public record TraefikBenchmark(BenchMaster master, int routes, boolean https) im
             arguments.addAll(List.of("--https", "127.0.0.1:" + BenchMaster.freePort()));
             var flags = System.getProperty("moorage.proxy.flags", "").lines().toList();
             var log = master.folder().resolve("ingress.log");
-            var ingress = Background.start(master.surroundings(), flags, arguments, log);
+            var ingress = Background.start(master.invocation(), flags, arguments, log);
             try {
                 var figures = new Figures();
                 // The first round waits for the start.

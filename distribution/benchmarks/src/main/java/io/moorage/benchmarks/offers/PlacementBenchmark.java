@@ -10,7 +10,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -32,15 +32,15 @@ public final class PlacementBenchmark {
     private static final int WARM_UP = 8;
     private static final Resources TASK = Resources.of(1, 1024, 0);
 
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final Report report;
     private final OfferBench bench = new OfferBench();
     private int tasks;
 
     public record Load(int agents, int frameworks) {}
 
-    public PlacementBenchmark(Surroundings surroundings, Report report) {
-        this.surroundings = surroundings;
+    public PlacementBenchmark(Invocation invocation, Report report) {
+        this.invocation = invocation;
         this.report = report;
     }
 
@@ -55,7 +55,7 @@ public final class PlacementBenchmark {
         var peers = new Figures();
         long containers = 0;
         long placed = 0;
-        try (var yarn = YarnProcess.start(surroundings, load)) {
+        try (var yarn = YarnProcess.start(invocation, load)) {
             for (int round = 0; round < PER_AGENT; round++) {
                 int before = tasks;
                 long nanos = round();

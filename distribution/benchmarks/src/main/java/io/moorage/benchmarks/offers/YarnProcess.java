@@ -1,7 +1,7 @@
 package io.moorage.benchmarks.offers;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,9 +37,9 @@ final class YarnProcess implements AutoCloseable {
         questions = process.getOutputStream();
     }
 
-    static YarnProcess start(Surroundings surroundings, PlacementBenchmark.Load load)
+    static YarnProcess start(Invocation invocation, PlacementBenchmark.Load load)
             throws IOException, InterruptedException {
-        var folder = Files.createDirectories(surroundings.moorHome().resolve("peers/yarn-" + VERSION));
+        var folder = Files.createDirectories(invocation.moorHome().resolve("peers/yarn-" + VERSION));
         for (var file : List.of(SOURCE, POM)) {
             try (var resource = Objects.requireNonNull(YarnProcess.class.getResourceAsStream(file))) {
                 Files.copy(resource, folder.resolve(file), StandardCopyOption.REPLACE_EXISTING);
@@ -47,7 +47,7 @@ final class YarnProcess implements AutoCloseable {
         }
         var jars = folder.resolve("lib");
         if (!Files.isDirectory(jars)) {
-            surroundings.err().println("downloading the YARN scheduler (85 MB) to '%s'".formatted(folder));
+            invocation.err().println("downloading the YARN scheduler (85 MB) to '%s'".formatted(folder));
             fetch(folder, jars);
         }
         var log = folder.resolve("log");

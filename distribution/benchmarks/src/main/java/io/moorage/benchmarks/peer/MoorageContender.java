@@ -5,7 +5,7 @@ import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ final class MoorageContender implements Contender {
             } else { // The PreviousRelease has no such flag.
                 moor("token", "create", "bench", "--save");
             }
-            var user = new Surroundings(
+            var user = new Invocation(
                     System.out, System.err, Map.of(), programs.home(), InstantSource.system(), List.of());
             apps = new Apps(MasterSearch.find(Optional.empty(), user));
         }

@@ -2,7 +2,7 @@ package io.moorage.benchmarks.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.text.Table;
 import java.lang.management.ManagementFactory;
@@ -12,12 +12,12 @@ import java.util.Locale;
 public final class Report {
     private static final int PROGRESS_STEPS = 10;
 
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final ObjectNode json = Json.object();
     private final Table table = new Table("FIGURE", "COUNT", "P50", "P99", "UNIT", "COMMIT P50", "COMMIT P99");
 
-    public Report(Surroundings surroundings, String benchmark) {
-        this.surroundings = surroundings;
+    public Report(Invocation invocation, String benchmark) {
+        this.invocation = invocation;
         put("benchmark", benchmark);
         put("moorage", HostVersion.text());
         put("java", Runtime.version().toString());
@@ -43,7 +43,7 @@ public final class Report {
     }
 
     public void say(String line) {
-        surroundings.err().println(line);
+        invocation.err().println(line);
     }
 
     /** Durations that no commit is part of. */
@@ -77,8 +77,8 @@ public final class Report {
     public void print() {
         put("loadAverageAfter", loadAverage());
         put("cpuBenchmarkSeconds", ProcessFigures.ofThis().cpuSeconds());
-        surroundings.out().print(table);
-        surroundings.out().println(Json.compact(json));
+        invocation.out().print(table);
+        invocation.out().println(Json.compact(json));
     }
 
     private static double loadAverage() {

@@ -2,7 +2,7 @@ package io.moorage.benchmarks.serve;
 
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ public record ServeDownloads(Path directory) {
             echo "$3  model.onnx" | sha256sum --check --quiet""";
 
     /** Downloads whatever an earlier run has not. */
-    public static ServeDownloads complete(Surroundings user, Report report) throws IOException, InterruptedException {
+    public static ServeDownloads complete(Invocation user, Report report) throws IOException, InterruptedException {
         var directory = Files.createDirectories(user.home().resolve(".cache/moorage/bench-serve"));
         var done = directory.resolve("complete-" + RAY_VERSION);
         if (!Files.exists(done)) {

@@ -10,7 +10,7 @@ import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.MasterMetrics;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.wire.Encoding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,7 +43,7 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
 
     public static void run(
             Optional<Path> data,
-            Surroundings surroundings,
+            Invocation invocation,
             boolean tls,
             Report report,
             int agents,
@@ -54,7 +54,7 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
         var options = List.of(
                 "--masters", ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
         try (var first = BenchMaster.launch(
-                        data.map(dir -> dir.resolve("1")), surroundings, tls, ports.get(0), options);
+                        data.map(dir -> dir.resolve("1")), invocation, tls, ports.get(0), options);
                 var second = first.launchAnother(data.map(dir -> dir.resolve("2")), ports.get(1), options);
                 var third = first.launchAnother(data.map(dir -> dir.resolve("3")), ports.get(2), options)) {
             var client = first.endpoint().newClient();

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.binpacking.BinPackingAllocator;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.replay.trace.Workload;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class SavingsBenchmarkTest {
     @BeforeEach
     void createReport(@TempDir Path home) {
         report = new Report(
-                new Surroundings(
+                new Invocation(
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8),
                         Map.of(),

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.help.CommandOverview;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class CommandsPage {
 
     static Page generate() throws IOException, InterruptedException {
         var commands = Moor.commands(
-                new Surroundings(System.out, System.err, Map.of(), Path.of("/"), () -> Instant.EPOCH, List.of()));
+                new Invocation(System.out, System.err, Map.of(), Path.of("/"), () -> Instant.EPOCH, List.of()));
         var names = CommandOverview.commands(true);
         var page = new Page("Commands", "the commands' help texts");
         page.add(

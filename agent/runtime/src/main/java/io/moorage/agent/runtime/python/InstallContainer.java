@@ -59,7 +59,7 @@ public final class InstallContainer {
                         .toList()))
                 .limits(task.limits())
                 .command(command)
-                .container(surroundings(container))
+                .container(invocation(container))
                 .labels(task.labels())
                 .secrets(task.secrets())
                 .secretFiles(task.secretFiles())
@@ -81,7 +81,7 @@ public final class InstallContainer {
     }
 
     /** The host's directories may have packages or certificates. */
-    private static Optional<ContainerInfo> surroundings(ContainerConfig container) {
+    private static Optional<ContainerInfo> invocation(ContainerConfig container) {
         var volumes = container.task().container().stream()
                 .flatMap(info -> info.volumes().stream())
                 .filter(volume -> volume.hostPath().startsWith("/"))

@@ -19,7 +19,7 @@ public record SwitchCommand(String command, Move move) {
     void run(String id, List<List<String>> endpoints) throws InterruptedException {
         var builder = new ProcessBuilder("/bin/sh", "-c", command).redirectErrorStream(true);
         var variables = builder.environment();
-        variables.putAll(move.verb().surroundings().environment());
+        variables.putAll(move.verb().invocation().environment());
         variables.put("MOOR_IMPORT_ID", id);
         variables.put("MOOR_IMPORT_DIRECTION", move.direction().name());
         variables.put(ENDPOINTS, column(endpoints, 0));
@@ -50,7 +50,7 @@ public record SwitchCommand(String command, Move move) {
             try (var in = Files.newInputStream(output)) {
                 var problem = await(builder.redirectOutput(output.toFile()).start());
                 var text = new String(in.readNBytes(OUTPUT_BYTES_MAX), StandardCharsets.UTF_8);
-                move.verb().surroundings().err().print(ControlCharacters.escape(text));
+                move.verb().invocation().err().print(ControlCharacters.escape(text));
                 return problem;
             } finally {
                 Files.delete(output);

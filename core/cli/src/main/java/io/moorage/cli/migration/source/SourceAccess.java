@@ -1,7 +1,7 @@
 package io.moorage.cli.migration.source;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.codec.text.UserText;
 import io.moorage.trust.Pem;
 import java.io.IOException;
@@ -25,19 +25,19 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public final class SourceAccess {
     private final String system;
-    private final Surroundings surroundings;
+    private final Invocation invocation;
     private final Optional<Path> authorities;
 
     /** @param system {@code mesos}, {@code marathon} or {@code chronos} */
-    public SourceAccess(String system, Surroundings surroundings, Optional<Path> authorities) {
+    public SourceAccess(String system, Invocation invocation, Optional<Path> authorities) {
         this.system = system;
-        this.surroundings = surroundings;
+        this.invocation = invocation;
         this.authorities = authorities;
     }
 
     /** Returns the value of the {@code Authorization} header. DC/OS' tokens start with {@code token=}. */
     public Optional<String> authorization() {
-        var token = surroundings.variable(variable("TOKEN")).map(String::strip);
+        var token = invocation.variable(variable("TOKEN")).map(String::strip);
         if (token.filter(text -> !text.matches("\\p{Graph}+")).isPresent()) {
             throw FailedException.usage(
                     "Cannot use %s.".formatted(variable("TOKEN")),
@@ -45,7 +45,7 @@ public final class SourceAccess {
                     "Set it to the token alone.");
         }
         return token.map(text -> text.startsWith("token=") ? text : "Bearer " + text)
-                .or(() -> surroundings
+                .or(() -> invocation
                         .variable(variable("USER"))
                         .map(user ->
                                 "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8))));

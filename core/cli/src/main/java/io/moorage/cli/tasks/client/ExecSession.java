@@ -5,7 +5,7 @@ import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public record ExecSession(List<String> command, Map<String, String> environment,
     private static final TerminalSize SIZE_DEFAULT = new TerminalSize(24, 80);
 
     /** Returns the command's exit code. The command is validated before the task is looked up. */
-    public int run(Surroundings local, MasterClient master, Supplier<TaskKey> task) throws InterruptedException {
+    public int run(Invocation local, MasterClient master, Supplier<TaskKey> task) throws InterruptedException {
         var terminal = tty ? LocalTerminal.find() : Optional.<LocalTerminal>empty();
         var request = request(local, terminal);
         var raw = terminal.filter(any -> interactive);
@@ -37,7 +37,7 @@ public record ExecSession(List<String> command, Map<String, String> environment,
         }
     }
 
-    private ExecRequest request(Surroundings local, Optional<LocalTerminal> terminal) {
+    private ExecRequest request(Invocation local, Optional<LocalTerminal> terminal) {
         var variables = new TreeMap<>(environment);
         if (tty) {
             variables.putIfAbsent("TERM", local.variable("TERM").orElse("xterm"));

@@ -89,7 +89,7 @@ public record Sandbox(
     /** Returns a whole file. It shows its progress, and waits for a master from the start. */
     public InputStream download(String file, Verb verb) {
         var in = throughOutage(verb::warn, () -> file(file, verb::warn).from(0));
-        return new Progress(verb.surroundings().err(), "Downloading", in.remaining()).counting(in);
+        return new Progress(verb.invocation().err(), "Downloading", in.remaining()).counting(in);
     }
 
     /** Repeats a read while the master is away or the agent is reconnecting. */
@@ -138,7 +138,7 @@ public record Sandbox(
 
     public void copy(String file, Verb verb) {
         try (var in = file(file, verb::warn).from(0)) {
-            TerminalText.copy(in, verb.surroundings().out());
+            TerminalText.copy(in, verb.invocation().out());
         } catch (IOException e) {
             throw interrupted(e);
         }

@@ -64,7 +64,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
         this.file = file;
         this.flags = flags;
         this.now = now;
-        environment = new HashMap<>(verb.surroundings().environment());
+        environment = new HashMap<>(verb.invocation().environment());
         environment.putAll(variables);
     }
 
@@ -87,7 +87,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
             return Optional.empty();
         }
         var directory = Path.of(file).toAbsolutePath().resolveSibling(".").normalize();
-        var local = new LocalFiles(directory, verb.surroundings().home());
+        var local = new LocalFiles(directory, verb.invocation().home());
         var inputs = new Project.Inputs(file, local, environment, now, new Master(verb.master(), flags), this::warn);
         var translated = new Project(documents.getFirst(), source, inputs);
         if (now.isPresent()) {
@@ -180,7 +180,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
     private String origin() {
         var directory = sourceDirectory(file);
         try {
-            return new Git(verb.surroundings().environment(), this::warn).origin(directory);
+            return new Git(verb.invocation().environment(), this::warn).origin(directory);
         } catch (IOException e) {
             return directory.toString();
         }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Failures;
@@ -46,8 +46,8 @@ public final class ConvertVerb extends AskingVerb {
     @Mixin
     private VariableOptions variables = new VariableOptions();
 
-    public ConvertVerb(Surroundings surroundings) {
-        super(surroundings);
+    public ConvertVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class ConvertVerb extends AskingVerb {
                         String.join("\n", lost),
                         "The output lacks these settings. Do without them, or keep the older syntax."),
                 false,
-                surroundings());
+                invocation());
     }
 
     private boolean isFile() {

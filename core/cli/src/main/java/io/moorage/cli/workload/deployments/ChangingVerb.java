@@ -3,7 +3,7 @@ package io.moorage.cli.workload.deployments;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.Actions;
@@ -28,8 +28,8 @@ abstract class ChangingVerb extends AskingVerb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    ChangingVerb(Surroundings surroundings, String command) {
-        super(surroundings);
+    ChangingVerb(Invocation invocation, String command) {
+        super(invocation);
         this.command = command;
     }
 

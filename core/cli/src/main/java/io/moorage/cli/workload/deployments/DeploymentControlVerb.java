@@ -2,7 +2,7 @@ package io.moorage.cli.workload.deployments;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.workload.kind.Release;
 import java.util.Map;
 import java.util.Optional;
@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 /** A command that holds back or continues a workload's next steps. */
 public abstract class DeploymentControlVerb extends ChangingVerb {
 
-    DeploymentControlVerb(Surroundings surroundings, String command) {
-        super(surroundings, command);
+    DeploymentControlVerb(Invocation invocation, String command) {
+        super(invocation, command);
     }
 
     @Command(
@@ -34,8 +34,8 @@ public abstract class DeploymentControlVerb extends ChangingVerb {
         @Option(names = "--prune", description = "remove the target's workloads that the release does not define")
         private boolean prune;
 
-        public Promote(Surroundings surroundings) {
-            super(surroundings, "promote");
+        public Promote(Invocation invocation) {
+            super(invocation, "promote");
         }
 
         @Override
@@ -50,15 +50,15 @@ public abstract class DeploymentControlVerb extends ChangingVerb {
 
     @Command(name = "pause", description = "Hold back a workload's update, runs or further tasks.")
     public static final class Pause extends DeploymentControlVerb {
-        public Pause(Surroundings surroundings) {
-            super(surroundings, "pause");
+        public Pause(Invocation invocation) {
+            super(invocation, "pause");
         }
     }
 
     @Command(name = "resume", description = "Continue a paused workload, or a service's failed deployment.")
     public static final class Resume extends DeploymentControlVerb {
-        public Resume(Surroundings surroundings) {
-            super(surroundings, "resume");
+        public Resume(Invocation invocation) {
+            super(invocation, "resume");
         }
     }
 }

@@ -3,7 +3,7 @@ package io.moorage.cli.workload.deployments;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.workload.kind.KindClient;
@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 
 @Command(name = "deployments", description = "List the deployments in progress.")
 public final class DeploymentsVerb extends AskingVerb {
-    public DeploymentsVerb(Surroundings surroundings) {
-        super(surroundings);
+    public DeploymentsVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.FieldDiff;
@@ -30,8 +30,8 @@ public final class DiffVerb extends AskingVerb {
     @Parameters(index = "2", arity = "0..1", paramLabel = "TO", description = "default: 0, the current version")
     private String to = "0";
 
-    public DiffVerb(Surroundings surroundings) {
-        super(surroundings);
+    public DiffVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.workload.WorkloadResolver;
@@ -25,8 +25,8 @@ public final class HistoryVerb extends AskingVerb {
     @Parameters(index = "0", paramLabel = "ID", description = "ID or KIND:ID of a workload")
     private String id = "";
 
-    public HistoryVerb(Surroundings surroundings) {
-        super(surroundings);
+    public HistoryVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

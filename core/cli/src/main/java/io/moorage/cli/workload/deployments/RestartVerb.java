@@ -1,6 +1,6 @@
 package io.moorage.cli.workload.deployments;
 
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.Workload;
 import picocli.CommandLine.Command;
@@ -9,8 +9,8 @@ import picocli.CommandLine.Command;
         name = "restart",
         description = "Replace all tasks of a workload, following its update strategy, or drain and replace one task.")
 public final class RestartVerb extends ChangingVerb {
-    public RestartVerb(Surroundings surroundings) {
-        super(surroundings, "restart");
+    public RestartVerb(Invocation invocation) {
+        super(invocation, "restart");
     }
 
     @Override

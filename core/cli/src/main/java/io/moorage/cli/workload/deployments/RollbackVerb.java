@@ -2,7 +2,7 @@ package io.moorage.cli.workload.deployments;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,8 +15,8 @@ public final class RollbackVerb extends ChangingVerb {
             description = "number or version from 'moor history' (default: the last healthy configuration)")
     private Optional<String> to = Optional.empty();
 
-    public RollbackVerb(Surroundings surroundings) {
-        super(surroundings, "rollback");
+    public RollbackVerb(Invocation invocation) {
+        super(invocation, "rollback");
     }
 
     @Override

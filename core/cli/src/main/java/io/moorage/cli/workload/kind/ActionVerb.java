@@ -9,7 +9,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.ExecSession;
 import io.moorage.cli.text.TerminalText;
@@ -60,8 +60,8 @@ public final class ActionVerb extends AskingVerb {
     private Optional<Integer> sessionExitCode = Optional.empty();
 
     /** @param unknownCommand the error if no master knows the kind */
-    public ActionVerb(Surroundings surroundings, String kindName, Supplier<FailedException> unknownCommand) {
-        super(surroundings);
+    public ActionVerb(Invocation invocation, String kindName, Supplier<FailedException> unknownCommand) {
+        super(invocation);
         this.kindName = kindName;
         this.unknownCommand = unknownCommand;
     }
@@ -91,7 +91,7 @@ public final class ActionVerb extends AskingVerb {
                                         .valueStream()
                                         .map(one -> one.path("name").asText())
                                         .collect(Collectors.joining(", ")))));
-        var all = surroundings().arguments();
+        var all = invocation().arguments();
         var passed = all.contains("--") ? all.subList(all.indexOf("--") + 1, all.size()) : List.<String>of();
         var words = parameters.subList(0, Math.max(0, parameters.size() - passed.size()));
         var run = actions.perform(this, action.get(), arguments(words, chosen.at("/schema/properties")), options, yes);
@@ -121,7 +121,7 @@ public final class ActionVerb extends AskingVerb {
         boolean terminal = TerminalText.readsKeyboard() && TerminalText.showsOutput();
         return new ExecSession(command, Map.of(), true, terminal)
                 .run(
-                        surroundings(),
+                        invocation(),
                         master(),
                         () -> new TaskKey(new FrameworkId(sandbox.frameworkId()), new TaskId(task)));
     }

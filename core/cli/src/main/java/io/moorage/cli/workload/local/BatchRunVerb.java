@@ -10,7 +10,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.ExecSession;
 import io.moorage.cli.tasks.client.PortForward;
@@ -102,8 +102,8 @@ public final class BatchRunVerb extends AskingVerb {
     private final List<String> outputs = new ArrayList<>();
     private int commandExitCode;
 
-    public BatchRunVerb(Surroundings surroundings) {
-        super(surroundings);
+    public BatchRunVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

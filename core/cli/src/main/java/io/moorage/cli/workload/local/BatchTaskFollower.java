@@ -43,7 +43,7 @@ final class BatchTaskFollower {
     private volatile JsonNode first = Json.object();
 
     BatchTaskFollower(Verb verb, BatchJobs jobs, String id, int tasks, boolean named) {
-        this(verb, jobs, id, tasks, named, verb.surroundings().out());
+        this(verb, jobs, id, tasks, named, verb.invocation().out());
     }
 
     private BatchTaskFollower(Verb verb, BatchJobs jobs, String id, int tasks, boolean named, PrintStream out) {
@@ -54,14 +54,14 @@ final class BatchTaskFollower {
         outage = new Outage(jobs.master(), Outage.FOLLOW_MAX, line -> verb.warn(line.strip()));
         members = IntStream.range(0, tasks)
                 .mapToObj(rank -> new TaskOutput(
-                        out, verb.surroundings().err(), tasks == 1 ? "" : "[" + rank + "] ", this::reportRestart))
+                        out, verb.invocation().err(), tasks == 1 ? "" : "[" + rank + "] ", this::reportRestart))
                 .toList();
     }
 
     /** Follows a job with one task, and leaves standard output to the command's own result. */
     static BatchTaskFollower toStandardError(Verb verb, BatchJobs jobs, String id) {
         return new BatchTaskFollower(
-                verb, jobs, id, 1, false, verb.surroundings().err());
+                verb, jobs, id, 1, false, verb.invocation().err());
     }
 
     /** Returns the latest attempt of the first task. Thread-safe. */
@@ -200,7 +200,7 @@ final class BatchTaskFollower {
                 unread.add(result);
             }
         }
-        if (verb.surroundings().out().checkError()) {
+        if (verb.invocation().out().checkError()) {
             throw FailedException.refused(
                     (named ? "Stopped following job '%s'." : "Cancelled job '%s'.").formatted(id),
                     "Standard output was closed.",

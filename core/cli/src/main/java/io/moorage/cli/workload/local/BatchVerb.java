@@ -7,7 +7,7 @@ import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.TerminalText;
@@ -107,8 +107,8 @@ public final class BatchVerb extends AskingVerb {
                     "stop waiting for a dispatched run after this long without progress (default: ${DEFAULT-VALUE})")
     private int timeoutSeconds = 60;
 
-    public BatchVerb(Surroundings surroundings) {
-        super(surroundings);
+    public BatchVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override
@@ -277,7 +277,7 @@ public final class BatchVerb extends AskingVerb {
                     "List the task's files with 'moor files %s'.".formatted(sandbox.taskId()));
         }
         try (var in = OutputChecksum.verifying(sandbox.download(file, this))) {
-            TerminalText.copy(in, surroundings().out());
+            TerminalText.copy(in, invocation().out());
         } catch (IOException e) {
             throw FailedException.refused(
                     "Cannot copy the outputs of '%s'.".formatted(id()),

@@ -3,7 +3,7 @@ package io.moorage.cli.workload.local;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.TextResource;
 import java.io.IOException;
@@ -72,8 +72,8 @@ public final class InitVerb extends Verb {
     @Option(names = "--project", paramLabel = "DIR", description = "the project's directory (default: the current one)")
     private Optional<Path> project = Optional.empty();
 
-    public InitVerb(Surroundings surroundings) {
-        super(surroundings);
+    public InitVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

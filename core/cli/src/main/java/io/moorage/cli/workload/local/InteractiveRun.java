@@ -42,7 +42,7 @@ record InteractiveRun(Verb verb, MasterClient master, BatchTaskFollower follower
         var lost = Optional.<FailedException>empty();
         int code = SESSION_LOST;
         try {
-            code = session.run(verb.surroundings(), master, () -> task);
+            code = session.run(verb.invocation(), master, () -> task);
         } catch (FailedException failed) {
             if (ExecSocket.isRejection(failed)) {
                 throw failed;
@@ -78,7 +78,7 @@ record InteractiveRun(Verb verb, MasterClient master, BatchTaskFollower follower
                 new ExecSession(List.of("/bin/sh", "-c", "echo %d > %s".formatted(code, PIPE)), Map.of(), false, false);
         for (int attempt = 0; attempt < END_ATTEMPTS_MAX && follower.isLive(task); attempt++) {
             try {
-                exit.run(verb.surroundings(), master, () -> task);
+                exit.run(verb.invocation(), master, () -> task);
                 return follower.awaitEnd(task);
             } catch (FailedException failed) {
                 // The task's exit can end this session too. After a failover, the agent may not have reconnected.

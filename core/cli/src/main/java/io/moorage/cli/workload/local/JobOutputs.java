@@ -42,7 +42,7 @@ public final class JobOutputs {
     }
 
     private void locate(String id) {
-        var err = verb.surroundings().err();
+        var err = verb.invocation().err();
         var job = followed.computeIfAbsent(
                 id, any -> new Followed(new TaskOutput(err, err, "", attempt -> {}), Optional.empty()));
         try {

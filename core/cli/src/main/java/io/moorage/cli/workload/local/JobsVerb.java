@@ -4,7 +4,7 @@ import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Revocability;
@@ -65,8 +65,8 @@ public final class JobsVerb extends AskingVerb {
         private boolean remove;
     }
 
-    public JobsVerb(Surroundings surroundings) {
-        super(surroundings);
+    public JobsVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.moorage.cli.workload.local;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.definition.Rejections;
@@ -47,8 +47,8 @@ public final class PoolVerb extends AskingVerb {
     @Mixin
     private VariableOptions variables = new VariableOptions();
 
-    public PoolVerb(Surroundings surroundings) {
-        super(surroundings);
+    public PoolVerb(Invocation invocation) {
+        super(invocation);
     }
 
     @Override

@@ -62,7 +62,7 @@ public final class Builds implements Preparation {
             BuildRequest.setImage(task, known.get());
         } else if (to.dryRun()) {
             to.verb()
-                    .surroundings()
+                    .invocation()
                     .err()
                     .println("Would build the image of '%s'."
                             .formatted(to.definition().id()));
@@ -128,7 +128,7 @@ public final class Builds implements Preparation {
 
     private static String run(ObjectNode job, Destination to) throws InterruptedException {
         to.verb()
-                .surroundings()
+                .invocation()
                 .err()
                 .println("Building the image of '%s' in job %s."
                         .formatted(to.definition().id(), job.get("id").asText()));

@@ -2,7 +2,7 @@ package io.moorage.cli.workload.prepare;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ModelSource;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.trust.model.ModelTransport;
 import io.moorage.workload.spec.ModelSpec;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The user's own settings for a model hub and for S3, from the variables that their usual clients read. */
-record ModelAccount(Surroundings user) {
+record ModelAccount(Invocation user) {
     private static final int TIMEOUT_MILLIS = 30_000;
 
     /** Writes the user's server into an entry that names none, so that agents download from where the pin came. */

@@ -57,7 +57,7 @@ final class ModelPins implements Preparation {
 
     @Override
     public void prepare(ObjectNode task, Destination to) throws InterruptedException {
-        var account = new ModelAccount(to.verb().surroundings());
+        var account = new ModelAccount(to.verb().invocation());
         for (var entry : openEntries(task)) {
             account.addDefaults(entry);
             var source = ModelSpec.source(entry);

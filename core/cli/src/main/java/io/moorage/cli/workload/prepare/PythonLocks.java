@@ -179,7 +179,7 @@ final class PythonLocks implements Preparation {
     }
 
     private static Selection selection(PythonSource source, Destination to) throws IOException {
-        var git = new Git(to.verb().surroundings().environment(), to.verb()::warn);
+        var git = new Git(to.verb().invocation().environment(), to.verb()::warn);
         return new Selection(source.root(), source.paths(), ProjectVersions.fromGit(source, git));
     }
 

@@ -9,7 +9,7 @@ import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.migration.ImportVerb;
 import io.moorage.cli.migration.plan.Item.Change;
 import io.moorage.cli.migration.plan.JobSpec;
@@ -177,7 +177,7 @@ class JobMoveTest {
     private void move(Direction direction, Duration timeout) throws InterruptedException {
         var out = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
         var err = new PrintStream(warnings, true, StandardCharsets.UTF_8);
-        var verb = new ImportVerb(new Surroundings(out, err, Map.of(), Path.of(""), () -> Terminal.NOW, List.of()));
+        var verb = new ImportVerb(new Invocation(out, err, Map.of(), Path.of(""), () -> Terminal.NOW, List.of()));
         new JobMove(new Move(verb, direction, timeout), old, here).run("a");
     }
 }

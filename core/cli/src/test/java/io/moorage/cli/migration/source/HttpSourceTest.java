@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.Invocation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -116,9 +116,9 @@ class HttpSourceTest {
     }
 
     private Answer get(Map<String, String> environment, Duration timeMax) {
-        var surroundings =
-                new Surroundings(System.out, System.err, environment, Path.of(""), InstantSource.system(), List.of());
-        var access = new SourceAccess("mesos", surroundings, Optional.empty());
+        var invocation =
+                new Invocation(System.out, System.err, environment, Path.of(""), InstantSource.system(), List.of());
+        var access = new SourceAccess("mesos", invocation, Optional.empty());
         try (var source = new HttpSource("http://" + authority + "/", access, BYTES_MAX, timeMax)) {
             return source.get("/state");
         }

@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a verb knows of the process it runs in, so that tests may run it in theirs. */
-public record Surroundings(
+/** The streams, variables, home directory, clock and arguments of a command, which tests can replace. */
+public record Invocation(
         PrintStream out,
         PrintStream err,
         Map<String, String> environment,
         Path home,
         InstantSource clock,
         List<String> arguments) {
-    public Surroundings {
+    public Invocation {
         environment = Map.copyOf(environment);
         arguments = List.copyOf(arguments);
     }
 
-    public static Surroundings ofThisProcess() {
-        return new Surroundings(
+    public static Invocation ofThisProcess() {
+        return new Invocation(
                 new PrintStream(System.out, true, StandardCharsets.UTF_8),
                 new PrintStream(System.err, true, StandardCharsets.UTF_8),
                 ProcessLocale.callerEnvironment(System.getenv()),
@@ -38,8 +38,8 @@ public record Surroundings(
     }
 
     /** @param other what this program was called with, the verb first */
-    public Surroundings withArguments(String... other) {
-        return new Surroundings(out, err, environment, home, clock, List.of(other));
+    public Invocation withArguments(String... other) {
+        return new Invocation(out, err, environment, home, clock, List.of(other));
     }
 
     public Optional<String> variable(String name) {
