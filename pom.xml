@@ -14,6 +14,7 @@
     <module>core/testing</module>
     <module>core/link</module>
     <module>core/trust</module>
+    <module>core/content</module>
     <module>core/zookeeper</module>
     <module>core/codec</module>
     <module>core/wire</module>

@@ -45,17 +45,17 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-engine</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
       <artifactId>moorage-hosting</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-trust</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-content</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

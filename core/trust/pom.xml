@@ -10,7 +10,7 @@
   </parent>
   <artifactId>moorage-trust</artifactId>
   <name>Moorage :: Trust</name>
-  <description>The cluster secret and what is derived from it, and content that is verified by its digest.</description>
+  <description>The cluster secret and what is derived from it, and checks of streams, files and addresses.</description>
 
   <dependencies>
     <dependency>
@@ -19,16 +19,8 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -6,7 +6,7 @@ import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.moorage.trust.VerifiedStream;
-import io.moorage.trust.image.ImageStore;
+import io.moorage.content.image.ImageStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

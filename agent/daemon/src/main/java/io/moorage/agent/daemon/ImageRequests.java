@@ -5,7 +5,7 @@ import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.BundleManifest.Part;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
-import io.moorage.trust.image.ImageStore;
+import io.moorage.content.image.ImageStore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;

@@ -10,7 +10,7 @@ import io.moorage.server.setup.host.HostCommands;
 import io.moorage.server.setup.host.HostService;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.Identity;
-import io.moorage.trust.image.ImageConfig;
+import io.moorage.content.image.ImageConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

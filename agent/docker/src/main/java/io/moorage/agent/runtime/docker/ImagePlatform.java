@@ -2,7 +2,7 @@ package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.exception.DockerException;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.trust.image.ImageConfig;
+import io.moorage.content.image.ImageConfig;
 import java.util.Objects;
 
 /** Explains the failure of a container whose image is for another CPU. It is not rejected, because the host may emulate that CPU. */

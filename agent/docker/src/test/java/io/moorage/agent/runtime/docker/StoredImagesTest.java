@@ -17,7 +17,7 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.testing.Await;
 import io.moorage.testing.SmallDocker;
 import io.moorage.testkit.runtime.Events;
-import io.moorage.trust.image.ImageConfig;
+import io.moorage.content.image.ImageConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.build;
 
 import io.moorage.api.ContainerId;
-import io.moorage.trust.image.ImageDirectory;
+import io.moorage.content.image.ImageDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

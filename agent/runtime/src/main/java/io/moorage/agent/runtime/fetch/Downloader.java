@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.fetch;
 
 import io.moorage.api.tenancy.HostGrants;
-import io.moorage.trust.model.ModelTransport;
+import io.moorage.content.model.ModelTransport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

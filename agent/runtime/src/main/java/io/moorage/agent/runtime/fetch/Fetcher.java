@@ -7,7 +7,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.tenancy.HostGrants;
-import io.moorage.trust.model.ModelTransport;
+import io.moorage.content.model.ModelTransport;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;

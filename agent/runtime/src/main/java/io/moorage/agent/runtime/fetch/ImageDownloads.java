@@ -4,7 +4,7 @@ import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.BundleManifest.Part;
 import io.moorage.api.bundle.StoredImage;
-import io.moorage.trust.image.ImageLayout;
+import io.moorage.content.image.ImageLayout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.moorage.agent.runtime.model;
 
-import io.moorage.trust.model.ModelException;
+import io.moorage.content.model.ModelException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

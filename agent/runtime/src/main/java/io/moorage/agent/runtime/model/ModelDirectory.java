@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.model;
 
 import io.moorage.api.bundle.BundleManifest;
-import io.moorage.trust.model.ModelFile;
+import io.moorage.content.model.ModelFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.moorage.agent.runtime.model;
 
-import io.moorage.trust.model.ModelException;
-import io.moorage.trust.model.ModelFile;
-import io.moorage.trust.model.ModelRepository;
-import io.moorage.trust.model.ModelTransport.Response;
-import io.moorage.trust.model.Retries;
+import io.moorage.content.model.ModelException;
+import io.moorage.content.model.ModelFile;
+import io.moorage.content.model.ModelRepository;
+import io.moorage.content.model.ModelTransport.Response;
+import io.moorage.content.model.Retries;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

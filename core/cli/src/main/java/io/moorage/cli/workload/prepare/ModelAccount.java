@@ -3,7 +3,7 @@ package io.moorage.cli.workload.prepare;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ModelSource;
 import io.moorage.cli.client.Invocation;
-import io.moorage.trust.model.ModelTransport;
+import io.moorage.content.model.ModelTransport;
 import io.moorage.workload.spec.ModelSpec;
 import java.io.IOException;
 import java.io.InputStream;

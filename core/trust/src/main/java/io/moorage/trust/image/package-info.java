@@ -1,5 +1,0 @@
-/** Container images as verified parts of a bundle. The CLI and agents both read and upload them. */
-@NullMarked
-package io.moorage.trust.image;
-
-import org.jspecify.annotations.NullMarked;
