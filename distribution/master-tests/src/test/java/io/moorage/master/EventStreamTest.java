@@ -7,6 +7,7 @@ import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.testing.Await;
+import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -36,10 +37,14 @@ class EventStreamTest {
     }
 
     private Socket open(String header) throws IOException {
+        return open("", header);
+    }
+
+    private Socket open(String query, String header) throws IOException {
         var socket = new Socket("127.0.0.1", master.port());
         socket.setSoTimeout(20_000);
         socket.getOutputStream()
-                .write(("GET /moorage/v1/events HTTP/1.1\r\nhost: localhost\r\n" + header + "\r\n")
+                .write(("GET /moorage/v1/events" + query + " HTTP/1.1\r\nhost: localhost\r\n" + header + "\r\n")
                         .getBytes(StandardCharsets.US_ASCII));
         return socket;
     }
@@ -73,7 +78,12 @@ class EventStreamTest {
             // then: what happened in between comes
             var lines = lines(socket);
             assertThat(next(lines, "event: ")).isEqualTo("turn");
-            assertThat(next(lines, "data: ")).contains("AgentAdmitted").contains("host-1");
+            assertThat(next(lines, "data: ")).contains("AgentAdmitted").contains("host-1").doesNotContain("notices");
+        }
+        try (var socket = open("?describe=true", "last-event-id: " + position + "\r\n")) {
+            var turn = new JsonObject(next(lines(socket), "data: "));
+            assertThat(turn.getJsonArray("notices")).hasSameSizeAs(turn.getJsonArray("changes"));
+            assertThat(turn.getJsonArray("notices").encode()).contains("Agent 'host-1' joined the cluster.");
         }
         try (var socket = open("last-event-id: 999-1\r\n")) {
             assertThat(next(lines(socket), "event: ")).isEqualTo("reset");

@@ -4,12 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.text.Words;
-import io.moorage.engine.notice.Notice;
-import io.moorage.engine.notice.Subject;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +19,7 @@ public final class ChangeHistory {
     private final MasterClient master;
 
     /** The times of each message, the newest first. */
-    private final Map<Subject.Type, Map<String, Deque<Instant>>> times = new EnumMap<>(Subject.Type.class);
+    private final Map<String, Map<String, Deque<Instant>>> times = new HashMap<>();
 
     public ChangeHistory(MasterClient master) {
         this.master = master;
@@ -35,13 +32,13 @@ public final class ChangeHistory {
 
     /** Returns the time of a change. Repeated calls return the times of earlier changes with the same message. */
     Optional<Instant> takeLatestTime(Notice notice) {
-        var byMessage = times.computeIfAbsent(notice.subject().type(), this::timesByMessage);
+        var byMessage = times.computeIfAbsent(notice.type(), this::timesByMessage);
         return Optional.ofNullable(byMessage.get(notice.message())).map(Deque::poll);
     }
 
-    private Map<String, Deque<Instant>> timesByMessage(Subject.Type type) {
+    private Map<String, Deque<Instant>> timesByMessage(String type) {
         var byMessage = new HashMap<String, Deque<Instant>>();
-        for (var line : read("&type=" + type.label())) {
+        for (var line : read("&type=" + MasterClient.query(type))) {
             byMessage
                     .computeIfAbsent(line.notice().message(), message -> new ArrayDeque<>())
                     .add(line.at());
@@ -67,13 +64,6 @@ public final class ChangeHistory {
     }
 
     static Optional<EventLine> line(JsonNode item) {
-        var subject = item.at("/subject/type").asText().equals(Subject.Type.TASK.label())
-                ? new Subject(Subject.Type.TASK, item.at("/subject/id").asText())
-                : Subject.CLUSTER;
-        var notice = new Notice(
-                subject,
-                item.path("status").asText().equals("warning"),
-                item.path("message").asText());
-        return Words.instant(item.path("at").asText()).map(at -> new EventLine(at, false, notice));
+        return Words.instant(item.path("at").asText()).map(at -> new EventLine(at, false, Notice.of(item)));
     }
 }

@@ -1,6 +1,5 @@
 package io.moorage.cli.events;
 
-import io.moorage.engine.notice.Notice;
 import java.time.Instant;
 import java.util.Optional;
 

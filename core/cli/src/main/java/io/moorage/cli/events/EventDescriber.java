@@ -4,13 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.EventStream;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.tasks.client.Task;
-import io.moorage.codec.CodecException;
-import io.moorage.codec.RecordCodec;
-import io.moorage.engine.change.Change;
-import io.moorage.engine.notice.ChangeText;
-import io.moorage.engine.notice.Notice;
-import io.moorage.engine.notice.Subject;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,13 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Describes events in the same words as the web UI. Changes without such wording get their type and IDs. */
+/** Describes events in the master's words. Changes without such wording get their type and IDs. */
 public final class EventDescriber {
-    private static final RecordCodec<Change> CODEC = RecordCodec.json(Change.class);
-
-    /** Changes that {@link ChangeText} omits, although they are not bookkeeping. */
+    /** Changes that the master has no words for, although they are not bookkeeping. */
     private static final Set<String> NOTEWORTHY = Set.of(
             "FrameworkUpdated", "OperationFinished", "PluginExempted", "RestoreStarted", "RestoreDifferenceFound");
 
@@ -35,8 +27,6 @@ public final class EventDescriber {
 
     /** The latest status of each task. An agent repeats a status until the framework acknowledges it. */
     private final Map<JsonNode, JsonNode> statuses = new HashMap<>();
-
-    private final ChangeText wording = new ChangeText(id -> name(id.value()), id -> name(id.value()));
 
     /** Starts with the names in a response of {@code /moorage/v1/state}. */
     public EventDescriber(JsonNode state) {
@@ -48,24 +38,27 @@ public final class EventDescriber {
         var changes = Json.elements(event.json().path("changes"));
         if (changes.isEmpty()) {
             var notice = event.type().equals("reset")
-                    ? new Notice(Subject.CLUSTER, true, "The event stream restarted; some events may be missing.")
+                    ? Notice.ofCluster(true, "The event stream restarted; some events may be missing.")
                     : summary(event.type(), event.json());
             return List.of(new DescribedChange(notice, Optional.empty(), false));
         }
-        return changes.stream().flatMap(this::describeChange).toList();
+        var notices = event.json().path("notices");
+        return IntStream.range(0, changes.size())
+                .boxed()
+                .flatMap(index -> describeChange(changes.get(index), notices.path(index)))
+                .toList();
     }
 
-    private Stream<DescribedChange> describeChange(JsonNode json) {
+    private Stream<DescribedChange> describeChange(JsonNode json, JsonNode described) {
         remember(json.path("agentId"), json.path("hostname"));
         remember(json.path("frameworkId"), json.at("/info/name"));
-        var change = decode(json);
         var notices = isRepeatedStatus(json)
                 ? List.<Notice>of()
-                : change.map(wording::describe).orElse(List.of());
+                : described.valueStream().map(Notice::of).toList();
         var at = timestamp(json);
         if (notices.isEmpty()) {
             String type = json.path("@").asText("UnknownChange");
-            boolean bookkeeping = change.isPresent() && !NOTEWORTHY.contains(type);
+            boolean bookkeeping = described.isArray() && !NOTEWORTHY.contains(type);
             return Stream.of(new DescribedChange(summary(type, json), at, bookkeeping));
         }
         return notices.stream().map(notice -> new DescribedChange(notice, at, false));
@@ -80,14 +73,6 @@ public final class EventDescriber {
         return type.equals("TaskUpdated")
                 && status.isObject()
                 && status.equals(statuses.put(change.path("task"), status));
-    }
-
-    private static Optional<Change> decode(JsonNode json) {
-        try {
-            return Optional.of(CODEC.decode(Json.compact(json).getBytes(StandardCharsets.UTF_8)));
-        } catch (CodecException fromNewerMaster) {
-            return Optional.empty();
-        }
     }
 
     private static Optional<Instant> timestamp(JsonNode change) {
@@ -111,8 +96,7 @@ public final class EventDescriber {
         add(details, "detail", change.path("description"), UnaryOperator.identity());
         String words = type.replaceAll("(?<=[a-z])(?=[A-Z])|_", " ").toLowerCase(Locale.ROOT);
         String title = words.isEmpty() ? "Event" : Character.toUpperCase(words.charAt(0)) + words.substring(1);
-        return new Notice(
-                Subject.CLUSTER, false, title + (details.isEmpty() ? "" : ": " + String.join(", ", details)) + ".");
+        return Notice.ofCluster(false, title + (details.isEmpty() ? "" : ": " + String.join(", ", details)) + ".");
     }
 
     private static void add(List<String> details, String label, JsonNode value, UnaryOperator<String> display) {

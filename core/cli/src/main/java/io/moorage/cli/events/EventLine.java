@@ -2,17 +2,14 @@ package io.moorage.cli.events;
 
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.ControlCharacters;
-import io.moorage.engine.notice.Notice;
-import io.moorage.engine.notice.Subject;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /** One line of {@code moor events}. An estimated time is marked with a tilde. */
 public record EventLine(Instant at, boolean estimated, Notice notice) {
     public String text() {
-        var subject = notice.subject();
-        String message = subject.type() == Subject.Type.TASK
-                ? notice.message().replace(subject.id(), Task.name(subject.id()))
+        String message = notice.isAboutTask()
+                ? notice.message().replace(notice.id(), Task.name(notice.id()))
                 : notice.message();
         return "%s%s %-7s  %s"
                 .formatted(

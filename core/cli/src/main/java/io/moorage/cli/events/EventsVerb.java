@@ -100,7 +100,7 @@ public final class EventsVerb extends AskingVerb {
     /** Resumes a broken stream after its last event. A master that cannot continue there sends a reset. */
     private void printNew(MasterClient master) throws InterruptedException {
         var outage = new Outage(master, Outage.FOLLOW_MAX, line -> warn(line.strip()));
-        var events = master.events(PATH);
+        var events = master.events(path());
         while (true) {
             try (var stream = events) {
                 var state = json() ? Json.object() : outage.bridge(() -> state(master));
@@ -109,8 +109,12 @@ public final class EventsVerb extends AskingVerb {
                 }
             }
             Thread.sleep(RECONNECT_PAUSE);
-            events = outage.bridge(() -> master.events(PATH, lastId));
+            events = outage.bridge(() -> master.events(path(), lastId));
         }
+    }
+
+    private String path() {
+        return json() ? PATH : PATH + "?describe=true";
     }
 
     private static JsonNode state(MasterClient master) {
@@ -157,10 +161,10 @@ public final class EventsVerb extends AskingVerb {
     }
 
     /** Returns the events from the election of the leader up to the state, or a reset if the master has dropped any. */
-    private static List<EventStream.Event> replay(MasterClient master, JsonNode state) throws InterruptedException {
+    private List<EventStream.Event> replay(MasterClient master, JsonNode state) throws InterruptedException {
         var events = new ArrayList<EventStream.Event>();
         long last = state.path("sequence").asLong(Long.MAX_VALUE);
-        try (var stream = master.events(PATH, state.path("term").asLong() + "-0")) {
+        try (var stream = master.events(path(), state.path("term").asLong() + "-0")) {
             for (var next = stream.next(PAUSE); next.isPresent(); next = stream.next(PAUSE)) {
                 events.add(next.get());
                 // A busy cluster never pauses.

@@ -1,6 +1,5 @@
 package io.moorage.cli.events;
 
-import io.moorage.engine.notice.Subject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +48,6 @@ public final class Timeline {
     }
 
     private static boolean isAboutTask(DescribedChange change) {
-        return change.notice().subject().type() == Subject.Type.TASK;
+        return change.notice().isAboutTask();
     }
 }

@@ -6,8 +6,10 @@ import io.moorage.cli.FakeMaster;
 import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class EventsVerbTest {
     private static final String RESET = "id: 1-0\nevent: reset\ndata: {\"term\":1,\"sequence\":0}\n\n";
+    private static final String TASK_ID = "web.instance-5c08b95f-1._app.1";
     private static final String TASK = """
             "task":{"frameworkId":"F0","taskId":"web.instance-5c08b95f-1._app.1"},"agentId":"A0\"""";
     private static final String DRAINED = """
@@ -26,6 +29,13 @@ class EventsVerbTest {
             "status":{"taskId":"web.instance-5c08b95f-1._app.1","state":"TASK_FAILED","source":"EXECUTOR",
             "message":"a\\nb\\u001b[31m","agentId":"A0","timestamp":1795345200,
             "uuid":"f985037b-5b9d-43b7-8467-4e8c6718f0b3","exit":{"@":"Exited","code":3},"healthResults":[]}}""".formatted(TASK);
+
+    /** The master's words for each change. It has none for bookkeeping. */
+    private static final Map<String, String> NOTICES = Map.of(
+            DRAINED, notice("agent", "A0", "info", "Agent 'host1' is drained."),
+            KILL, notice("task", TASK_ID, "info", "Task '" + TASK_ID + "' is being killed."),
+            FAILED, notice("task", TASK_ID, "warning", "Task '" + TASK_ID + "' failed on 'host1': a\\nb\\u001b[31m."),
+            ACCEPTED, "[]");
 
     @TempDir
     private Path home;
@@ -53,7 +63,7 @@ class EventsVerbTest {
     @Test
     void shouldPrintEachPastEventOnOneLineWithItsTime() {
         // given a status that the agent repeats, and a sixth event that is newer than the state
-        stream(turns(DRAINED, KILL + "," + ACCEPTED, FAILED, FAILED, DRAINED, KILL));
+        stream(turns(DRAINED, KILL + "|" + ACCEPTED, FAILED, FAILED, DRAINED, KILL));
 
         // then
         assertThat(terminal.run("events").output().lines())
@@ -116,10 +126,22 @@ class EventsVerbTest {
         master.answer("GET /moorage/v1/events", 200, "text/event-stream", events);
     }
 
+    private static String notice(String type, String id, String status, String message) {
+        return """
+                [{"subject":{"type":"%s","id":"%s"},"status":"%s","message":"%s"}]""".formatted(type, id, status, message);
+    }
+
+    /** A bar separates the changes of one turn. */
     private static String turns(String... changes) {
         return IntStream.rangeClosed(1, changes.length)
-                .mapToObj(turn -> "id: 1-%d\nevent: turn\ndata: {\"term\":1,\"sequence\":%d,\"changes\":[%s]}\n\n"
-                        .formatted(turn, turn, changes[turn - 1].replace("\n", "")))
+                .mapToObj(turn -> "id: 1-%d\nevent: turn\ndata: {\"term\":1,\"sequence\":%d,\"changes\":[%s],\"notices\":[%s]}\n\n"
+                        .formatted(
+                                turn,
+                                turn,
+                                changes[turn - 1].replace("\n", "").replace('|', ','),
+                                Stream.of(changes[turn - 1].split("\\|", -1))
+                                        .map(change -> NOTICES.getOrDefault(change, "null"))
+                                        .collect(Collectors.joining(","))))
                 .collect(Collectors.joining());
     }
 }

@@ -71,13 +71,22 @@ public final class EventRing {
             return new Sequence(event.term(), event.sequence());
         }
 
+        List<Change> changes() {
+            return event.changes();
+        }
+
         Buffer buffer() {
+            return buffer("");
+        }
+
+        /** Renders the event with further JSON fields, each of which begins with a comma. */
+        Buffer buffer(String fields) {
             if (rendered.length == 0) {
                 rendered = CODEC.encode(event);
             }
             return Buffer.buffer("id: " + sequence() + "\nevent: turn\ndata: ")
-                    .appendBytes(rendered)
-                    .appendString("\n\n");
+                    .appendBytes(rendered, 0, rendered.length - 1)
+                    .appendString(fields + "}\n\n");
         }
     }
 

@@ -9,6 +9,9 @@ import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.master.server.Sequence;
 import io.moorage.protocol.api.StateApi;
+import io.moorage.engine.notice.ChangeText;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Streams the changes that a caller may see. */
 public record EventRoutes(MasterContext master, EventRing events, MasterGrid grid) implements Feature {
@@ -21,7 +24,10 @@ public record EventRoutes(MasterContext master, EventRing events, MasterGrid gri
                     () -> master.loop().readable().state(), master.visible().sight(context));
             boolean readOnly = Caller.of(context).readOnly();
             var shown = seen.and(change -> !(readOnly && holdsDefinitions(change)));
-            EventStream.open(master.vertx(), events, archive, context.request(), shown, readOnly, resume);
+            Supplier<ChangeText> wording = () -> ChangeText.of(master.loop().readable().state().decided());
+            var text = new EventText(
+                    readOnly, Optional.of(wording).filter(any -> context.queryParam("describe").contains("true")));
+            EventStream.open(master.vertx(), events, archive, context.request(), shown, text, resume);
         });
     }
 

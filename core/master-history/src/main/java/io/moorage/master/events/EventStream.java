@@ -2,11 +2,9 @@ package io.moorage.master.events;
 
 import io.moorage.engine.change.Change;
 import io.moorage.master.server.Connections;
-import io.moorage.master.server.HiddenValues;
 import io.moorage.master.server.Sequence;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayDeque;
@@ -32,7 +30,7 @@ final class EventStream {
     private final HttpServerRequest request;
     private final HttpServerResponse response;
     private final Predicate<Change> seen;
-    private final boolean hidesValues;
+    private final EventText text;
     private final Context context;
     private final long disconnects;
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -53,7 +51,7 @@ final class EventStream {
             EventArchive archive,
             HttpServerRequest request,
             Predicate<Change> seen,
-            boolean hidesValues,
+            EventText text,
             Sequence position) {
         this.vertx = vertx;
         this.ring = ring;
@@ -62,7 +60,7 @@ final class EventStream {
         this.request = request;
         this.response = request.response();
         this.seen = seen;
-        this.hidesValues = hidesValues;
+        this.text = text;
         this.position = position;
         this.context = vertx.getOrCreateContext();
     }
@@ -78,7 +76,7 @@ final class EventStream {
             EventArchive archive,
             HttpServerRequest request,
             Predicate<Change> seen,
-            boolean hidesValues,
+            EventText text,
             Optional<Sequence> resume) {
         request.response()
                 .setChunked(true)
@@ -86,7 +84,7 @@ final class EventStream {
                 .putHeader("cache-control", "no-store");
         var newest = ring.newest();
         var from = resume.filter(position -> position.term() == newest.term() && position.turn() <= newest.turn());
-        new EventStream(vertx, ring, archive, request, seen, hidesValues, from.orElse(newest)).start(from.isEmpty());
+        new EventStream(vertx, ring, archive, request, seen, text, from.orElse(newest)).start(from.isEmpty());
     }
 
     private void start(boolean reset) {
@@ -155,8 +153,7 @@ final class EventStream {
         }
         var own = entry.only(seen);
         if (!own.isEmpty()) {
-            response.write(
-                    hidesValues ? Buffer.buffer(HiddenValues.in(own.buffer().getBytes())) : own.buffer());
+            response.write(text.of(own));
         }
     }
 
