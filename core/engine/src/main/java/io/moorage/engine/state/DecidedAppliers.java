@@ -127,8 +127,7 @@ public final class DecidedAppliers {
             case MachinesTakenDown taken -> decided.with(decided.maintenance().takenDown(taken.machines()));
             case MachinesBroughtUp brought -> decided.with(decided.maintenance().broughtUp(brought.machines()));
             case AgentTakenDown taken ->
-                agent(decided, taken.agentId(), agent -> agent.takenDown(taken.at(), taken.told()))
-                        .with(decided.clusterResources().withHeld(taken.agentId(), Resources.NONE));
+                agent(decided, taken.agentId(), agent -> agent.takenDown(taken.at(), taken.told()));
             case RolePrioritySet set -> decided.with(decided.role(set.role()).with(set.priority()));
             case DurableChange.RestoreStarted started ->
                 decided.withHold(Optional.of(new RestoreHold(started, List.of(), Optional.empty())));

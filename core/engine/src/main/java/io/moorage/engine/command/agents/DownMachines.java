@@ -3,10 +3,12 @@ package io.moorage.engine.command.agents;
 import io.moorage.api.AgentId;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.MachineId;
+import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.engine.change.DurableChange.AgentTakenDown;
+import io.moorage.engine.change.DurableChange.ClusterResourcesHeld;
 import io.moorage.engine.command.Command.RegisterAgent;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
@@ -46,6 +48,7 @@ public final class DownMachines {
                             ? agent.told()
                             : takeDown(view, draft, agent.id(), machine.get(), now))
                     .orElse(List.of());
+            known.ifPresent(agent -> releaseIfIdle(view, draft, agent.id(), register));
             return Optional.of(refuse(draft, command.session(), sentence(machine.get()), told));
         }
         return known.filter(agent -> agent.standing() == Standing.DOWN && hasUnfinished(agent, register))
@@ -69,6 +72,15 @@ public final class DownMachines {
         draft.change(new AgentTakenDown(id, now, told));
         Departures.leave(view, draft, id, farewell, now);
         return told;
+    }
+
+    /** An agent that was taken down keeps its cluster resources until it reports that nothing runs there. */
+    private static void releaseIfIdle(View view, Result.Draft draft, AgentId id, ToMaster.Register register) {
+        if (!view.decided().clusterResources().heldOn(id).isEmpty()
+                && register.executors().isEmpty()
+                && register.tasks().stream().allMatch(task -> task.state().terminal())) {
+            draft.change(new ClusterResourcesHeld(id, Resources.NONE));
+        }
     }
 
     private static boolean hasUnfinished(AdmittedAgent agent, ToMaster.Register register) {

@@ -3,6 +3,9 @@ package io.moorage.engine.command.resources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.MachineId;
+import io.moorage.api.MaintenanceSchedule;
+import io.moorage.api.MaintenanceWindow;
 import io.moorage.api.Offer;
 import io.moorage.api.Quota;
 import io.moorage.api.Reservation;
@@ -12,6 +15,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.Unavailability;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
@@ -108,6 +112,26 @@ class ClusterResourceTest {
         assertThat(inUse()).isEqualTo(2);
 
         scene.submit(new Command.MarkAgentGone(new Ticket(2), holder.id(), Optional.empty()));
+        assertThat(inUse()).isZero();
+    }
+
+    @Test
+    void shouldKeepSeatsOfAMachineThatIsDownUntilItsTasksHaveEnded() {
+        set(2);
+        var holder = launch(scene.framework("a"), "t", 2);
+        var machines = List.of(MachineId.named(scene.live(holder.id()).info().hostname()));
+        var window = new MaintenanceWindow(machines, new Unavailability(scene.now(), Optional.empty()));
+        holder.closeLink();
+
+        scene.submit(new Command.UpdateMaintenanceSchedule(new Ticket(2), new MaintenanceSchedule(List.of(window))));
+        scene.submit(new Command.StartMaintenance(new Ticket(3), machines));
+        assertThat(scene.state().agent(holder.id())).isEmpty();
+        assertThat(inUse()).isEqualTo(2);
+
+        holder.register();
+        assertThat(inUse()).isEqualTo(2);
+
+        holder.losesTasks().register();
         assertThat(inUse()).isZero();
     }
 
