@@ -60,6 +60,11 @@ public final class Master implements AutoCloseable {
         return start(config, ProcessLog.unwritten());
     }
 
+    /** Returns the simple class names of the modules on the class path. */
+    public static List<String> installedModules() {
+        return Modules.onClassPath().names();
+    }
+
     /** As {@link #start(MasterConfig)}, with a log that operators may read. */
     public static Master start(MasterConfig config, ProcessLog log) throws IOException {
         var trust = trust(config);

@@ -26,6 +26,10 @@ final class Modules {
                 .toList());
     }
 
+    List<String> names() {
+        return factories.stream().map(factory -> factory.type().getSimpleName()).toList();
+    }
+
     MasterConfig configure(MasterConfig given, DataDirectory data) throws IOException {
         var config = given;
         for (var factory : factories) {

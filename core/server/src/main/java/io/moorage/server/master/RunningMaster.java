@@ -11,15 +11,25 @@ import io.moorage.master.history.module.HistoryModule;
 import io.moorage.trust.Certificates;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 
 /** A master in this process. */
 public record RunningMaster(Master master, MasterAddress address) {
+    static final List<String> MODULES = List.of(
+            "CertificatesModule",
+            "HistoryModule",
+            "IntegrationsModule",
+            "MesosModule",
+            "MonitoringModule",
+            "StorageModule");
+
     /** Adds the settings that differ between {@code moor master} and {@code moor up}. */
     public interface Setup {
         MasterConfig apply(MasterConfig config) throws IOException;
     }
 
     public static RunningMaster start(Invocation invocation, MasterFlags flags, Setup setup, ProcessLog log) {
+        requireModules(Master.installedModules());
         try {
             var master = Master.start(setup.apply(flags.config()), log);
             flags.prices().ifPresent(master.module(HistoryModule.class).usageReports()::setPrices);
@@ -36,6 +46,17 @@ public record RunningMaster(Master master, MasterAddress address) {
                     String.valueOf(broken.getMessage()),
                     "Fix the error above and retry. Use --http HOST:PORT to change the port or --data DIR to "
                             + "change the directory.");
+        }
+    }
+
+    /** The JVM ignores a missing jar, so a master would run without alerts, backups or the checks against data loss. */
+    static void requireModules(List<String> installed) {
+        var missing = MODULES.stream().filter(name -> !installed.contains(name)).toList();
+        if (!missing.isEmpty()) {
+            throw FailedException.refused(
+                    "Cannot start the master.",
+                    "The installation lacks the jars of these modules: %s.".formatted(String.join(", ", missing)),
+                    "Reinstall Moorage.");
         }
     }
 }
