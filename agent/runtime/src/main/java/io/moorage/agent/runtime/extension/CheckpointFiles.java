@@ -30,6 +30,7 @@ record CheckpointFiles(Path directory) {
         checkpoint.caps().cpuThousandths().ifPresent(cap -> properties.setProperty("cpuThousandths", cap.toString()));
         checkpoint.caps().memBytes().ifPresent(cap -> properties.setProperty("memBytes", cap.toString()));
         properties.setProperty("commandPrefix", String.join("\0", checkpoint.commandPrefix()));
+        properties.setProperty("execWrapper", String.join("\0", checkpoint.execWrapper()));
         properties.setProperty("modified", Boolean.toString(checkpoint.modified()));
         properties.setProperty(
                 "variables", String.join("\0", checkpoint.variables().names()));
@@ -64,15 +65,22 @@ record CheckpointFiles(Path directory) {
                 Optional.ofNullable(properties.getProperty("cpuThousandths")).map(Long::valueOf),
                 Optional.ofNullable(properties.getProperty("memBytes")).map(Long::valueOf));
         var prefix = properties.getProperty("commandPrefix", "");
+        // Release 0.5 did not record which words came from which isolator, so all are repeated.
+        var wrapper = properties.getProperty("execWrapper", prefix);
         var variables = properties.getProperty("variables", "");
         return new Checkpoint(
                 units,
                 properties.getProperty("ip", ""),
                 list(properties, "watchers"),
                 caps,
-                prefix.isEmpty() ? List.of() : List.of(prefix.split("\0", -1)),
+                words(prefix),
+                words(wrapper),
                 Boolean.parseBoolean(properties.getProperty("modified")),
-                new IsolatorVariables(variables.isEmpty() ? Set.of() : Set.copyOf(List.of(variables.split("\0", -1)))));
+                new IsolatorVariables(Set.copyOf(words(variables))));
+    }
+
+    private static List<String> words(String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split("\0", -1));
     }
 
     private static List<String> list(Properties properties, String key) {

@@ -4,7 +4,6 @@ import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.agent.runtime.account.UserIds;
-import io.moorage.agent.runtime.isolation.ExecWrapper;
 import io.moorage.agent.runtime.launch.StepContext;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
@@ -70,8 +69,8 @@ final class IsolatedContainer {
         return usage;
     }
 
-    List<String> commandPrefix() {
-        return ExecWrapper.of(config(), checkpoint.commandPrefix());
+    List<String> execWrapper() {
+        return checkpoint.execWrapper();
     }
 
     IsolatorVariables variables() {

@@ -102,7 +102,7 @@ final class IsolationStep implements LaunchStep {
         var container = plugins.find(context.id())
                 .filter(found -> found.pid() != 0)
                 .orElseThrow(() -> new IOException("the container is not running, or has not been recovered yet"));
-        var argv = new ArrayList<>(container.commandPrefix());
+        var argv = new ArrayList<>(container.execWrapper());
         argv.addAll(request.argv());
         return new ExecRequest(argv, container.variables().removeFrom(request.environment()), request.terminal());
     }

@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.extension;
 
 import io.moorage.agent.runtime.HostVolumes;
+import io.moorage.agent.runtime.isolation.ExecWrapper;
 import io.moorage.agent.runtime.isolation.ParameterConflicts;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.TaskLimits;
@@ -24,6 +25,8 @@ final class LaunchPreparation {
     private Isolation combined;
     /** The variables of isolators that restrict nothing. The task's own values take precedence. */
     private Isolation defaults;
+
+    private List<String> execWrapper = List.of();
 
     LaunchPreparation(Launch initial, ActiveExtensions active) {
         this.initial = initial;
@@ -66,6 +69,7 @@ final class LaunchPreparation {
                 watchers,
                 new TaskLimits(lowered(Limits::cpuThousandths), lowered(Limits::memBytes)),
                 combined.commandPrefix(),
+                execWrapper,
                 !combined.equals(Isolation.environment(combined.environment(), combined.limits())),
                 IsolatorVariables.of(combined));
     }
@@ -96,6 +100,7 @@ final class LaunchPreparation {
                         return;
                     }
                     var sum = combined.plus(isolation);
+                    execWrapper = concat(ExecWrapper.of(launch, isolation.commandPrefix()), execWrapper);
                     combined = extension.dropsPrivileges()
                             ? sum.withExecPrefix(concat(combined.execPrefix(), isolation.execPrefix()))
                             : sum;

@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.isolation;
 
 import io.moorage.api.RuntimeStatus;
-import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Launch;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -13,12 +13,11 @@ public final class ExecWrapper {
     private ExecWrapper() {}
 
     /**
-     * Returns the isolators' command prefix, whose restrictions the command must get too. A prefix that creates namespaces is left out
+     * Returns one isolator's command prefix, whose restrictions the command must get too. A prefix that creates namespaces is left out
      * for a process task: the command joins the task's, in which it could not create them again.
      */
-    public static List<String> of(ContainerConfig config, List<String> commandPrefix) {
-        return config.runtime().equals(RuntimeStatus.PROCESS)
-                        && countTools(commandPrefix) > 0
+    public static List<String> of(Launch launch, List<String> commandPrefix) {
+        return launch.config().runtime().equals(RuntimeStatus.PROCESS) && countTools(commandPrefix) > 0
                 ? List.of()
                 : commandPrefix;
     }

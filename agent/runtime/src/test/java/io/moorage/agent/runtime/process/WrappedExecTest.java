@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("root")
 @Tag("isolation")
 class WrappedExecTest {
-    private static final String SCRIPT = "id -un; readlink /proc/self/ns/net /proc/self/ns/mnt; grep CapEff /proc/self/status; test -w /var/tmp; echo $?";
+    private static final String SCRIPT = "id -un; nice; readlink /proc/self/ns/net /proc/self/ns/mnt; grep CapEff /proc/self/status; test -w /var/tmp; echo $?";
 
     @ParameterizedTest
     @CsvSource({
@@ -38,10 +38,11 @@ class WrappedExecTest {
                 .recover(List.of());
         try {
             agent.put("wrapper", launch -> launch.unchanged().withCommandPrefix(List.of(prefix.split(" ", -1))));
+            agent.put("other", launch -> launch.unchanged().withCommandPrefix(List.of("/usr/bin/nice", "-n", "3")));
             var id = agent.launch(ExtendedRuntime.shell("")
                     .command(CommandInfo.shell(SCRIPT + "; exec sleep 600", Map.of()).as(Optional.of(user))));
             long pid = agent.events.started(id).pid();
-            var seen = Await.until("the task has described itself", () -> Files.readString(agent.sandbox(id).resolve("stdout")), text -> text.lines().count() == 5);
+            var seen = Await.until("the task has described itself", () -> Files.readString(agent.sandbox(id).resolve("stdout")), text -> text.lines().count() == 6);
 
             var result = ExecResult.of(agent.runtime.exec(agent.launched.getFirst(), pid, ExecResult.shell(SCRIPT, Optional.empty())));
 
