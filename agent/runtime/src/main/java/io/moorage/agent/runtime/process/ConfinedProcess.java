@@ -3,7 +3,6 @@ package io.moorage.agent.runtime.process;
 import io.moorage.agent.runtime.HandedOver;
 import io.moorage.agent.runtime.isolation.ExecWrapper;
 import io.moorage.agent.runtime.isolation.ShellEntry;
-import io.moorage.api.CommandInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +23,13 @@ record ConfinedProcess(ProcessHandle handle) {
         return below(pid, any -> true);
     }
 
-    /** Likewise, but also passes a wrapper that creates namespaces, which may stay outside them as the command's parent. */
-    static ConfinedProcess inNamespacesBelow(long pid, CommandInfo command) throws IOException {
-        long own = ExecWrapper.countTools(command.arguments().isEmpty() ? List.of(command.value()) : command.arguments());
+    /**
+     * Likewise, but also passes a wrapper that creates namespaces, which may stay outside them as the command's parent.
+     *
+     * @param argv exactly the words that follow the wrappers, because a task could otherwise make a wrapper count as its command
+     */
+    static ConfinedProcess inNamespacesBelow(long pid, List<String> argv) throws IOException {
+        long own = ExecWrapper.countTools(argv);
         return below(
                 pid,
                 process -> Invocation.of(process.handle.pid(), POLL)

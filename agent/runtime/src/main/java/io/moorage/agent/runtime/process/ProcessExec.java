@@ -44,7 +44,7 @@ final class ProcessExec implements ExecProcess {
             Map<String, String> secrets,
             ExecRequest request)
             throws IOException {
-        var task = ConfinedProcess.inNamespacesBelow(pid, container.task().command());
+        var task = ConfinedProcess.inNamespacesBelow(pid, ContainerStart.argv(container.task()));
         marker = ExecMarker.create(container);
         child = new AttachedChild(request.terminal().isPresent());
         try {
