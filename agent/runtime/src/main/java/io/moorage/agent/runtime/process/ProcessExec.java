@@ -44,7 +44,10 @@ final class ProcessExec implements ExecProcess {
             Map<String, String> secrets,
             ExecRequest request)
             throws IOException {
-        var task = ConfinedProcess.inNamespacesBelow(pid, ContainerStart.argv(container.task()));
+        // The condition must match that of ExecWrapper, which keeps all prefixes for another user.
+        var task = user.filter(who -> who.uid() != 0).isPresent()
+                ? ConfinedProcess.below(pid)
+                : ConfinedProcess.inNamespacesBelow(pid, ContainerStart.argv(container.task()));
         marker = ExecMarker.create(container);
         child = new AttachedChild(request.terminal().isPresent());
         try {

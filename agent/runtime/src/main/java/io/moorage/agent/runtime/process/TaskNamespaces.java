@@ -38,13 +38,13 @@ final class TaskNamespaces implements AutoCloseable {
                 }
             }
         }
-        boolean ownFiles = differing.containsKey("user") || !hasHostsPrograms(root);
-        if (asRoot && ownFiles && user.filter(who -> who.uid() != 0).isPresent()) {
-            return enterAs(user.orElseThrow(), root);
-        }
-        // Privileges are dropped by a program inside the namespaces, so the task must not control that program.
+        // Inside a user namespace, the task would control the program that drops privileges. Outside it, its owner has all
+        // capabilities over it, and could undo its mounts.
         if (asRoot && differing.containsKey("user")) {
             throw new IOException("the task has its own user namespace");
+        }
+        if (asRoot && !hasHostsPrograms(root) && user.filter(who -> who.uid() != 0).isPresent()) {
+            return enterAs(user.orElseThrow(), root);
         }
         if (differing.containsKey("mount") || !Files.isSameFile(root, Path.of("/"))) {
             if (!hasHostsPrograms(root)) {
@@ -63,12 +63,11 @@ final class TaskNamespaces implements AutoCloseable {
     }
 
     /**
-     * Lets nsenter itself switch the user, so that none of the task's files runs as root. The command stays outside the task's user
-     * namespace, in which it would have capabilities.
+     * Lets nsenter itself switch the user, so that none of the task's files runs as root. The command has no supplementary groups and
+     * no capabilities. Its bounding set stays, because nsenter needs it, but it cannot gain privileges.
      */
     private List<String> enterAs(HostUser user, Path root) {
         switchesUser = true;
-        differing.remove("user");
         differing.put("root", root);
         differing.put("wd", root);
         var prefix = new ArrayList<>(List.of(

@@ -27,11 +27,11 @@ class WrappedExecTest {
 
     @ParameterizedTest
     @CsvSource({
-        "root, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --cap-drop ALL --",
-        "nobody, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --",
-        "nobody, /usr/bin/unshare --map-current-user --net --mount"
+        "root, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --cap-drop ALL --, true",
+        "root, /usr/bin/unshare --net --mount, true",
+        "nobody, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --, false"
     })
-    void shouldSeeWhatTheTaskSees(String user, String prefix, @TempDir Path directory) throws Exception {
+    void shouldHaveTheTasksRestrictions(String user, String prefix, boolean joins, @TempDir Path directory) throws Exception {
         Files.setAttribute(directory, "unix:mode", 0755);
         var config = ProcessConfig.in(directory.resolve("keeper")).with(HostUsers.named());
         var agent = new ExtendedRuntime(directory, Await.TIMEOUT, plugins -> new ProcessContainerizer(config, List.of(), plugins))
@@ -46,7 +46,11 @@ class WrappedExecTest {
 
             var result = ExecResult.of(agent.runtime.exec(agent.launched.getFirst(), pid, ExecResult.shell(SCRIPT, Optional.empty())));
 
-            assertThat(result).isEqualTo(new ExecResult(seen, "", new ExitStatus.Exited(0)));
+            if (joins) {
+                assertThat(result).isEqualTo(new ExecResult(seen, "", new ExitStatus.Exited(0)));
+            } else {
+                assertThat(result.stdout().replaceAll("\\[[0-9]+\\]", "")).isEqualTo(seen.replaceAll("\\[[0-9]+\\]", ""));
+            }
             assertThat(seen).startsWith(user).doesNotContain(Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString());
         } finally {
             agent.close();
