@@ -85,7 +85,7 @@ class RollbackTargetTest extends RequestScenario {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "Preparing (secrets): Waiting for secrets.",
+                "Preparing (checkout): Running.",
                 "Installing the Python environment.",
                 "Pulling image 'next': 1 of 3 layers.",
                 "Loading image 'next'.",
@@ -105,11 +105,12 @@ class RollbackTargetTest extends RequestScenario {
         assertThat(image()).isEqualTo("web");
     }
 
-    @Test
-    void shouldCountAnyOtherWait() {
+    @ParameterizedTest
+    @ValueSource(strings = {"Waiting for the Docker engine to respond.", "Preparing (secrets): Waiting for secrets."})
+    void shouldCountAnyOtherWait(String message) {
         beginUpdate();
 
-        startFor(6, "Waiting for the Docker engine to respond.");
+        startFor(6, message);
 
         assertThat(image()).isEqualTo("web");
     }

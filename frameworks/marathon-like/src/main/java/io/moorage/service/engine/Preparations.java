@@ -24,6 +24,9 @@ final class Preparations {
     /** Agents repeat their reports once a minute, and fail a step that stalls. */
     private static final Duration REPORT_COVERS = Duration.ofSeconds(75);
 
+    /** This step waits without a limit, so it must not suspend deadlines. */
+    private static final String SECRETS = TaskPreparation.message(List.of("secrets"), "");
+
     private final Map<AppId, Preparing> apps = new HashMap<>();
 
     private record Report(String message, Instant until) {}
@@ -47,7 +50,7 @@ final class Preparations {
     /** Takes any status of a task, and returns whether it began, continued or ended a preparation. */
     boolean reported(AppId id, TaskStatus status, Instant now) {
         var report = Optional.of(new Report(status.message(), now.plus(REPORT_COVERS)))
-                .filter(any -> TaskPreparation.isReport(status));
+                .filter(any -> TaskPreparation.isReport(status) && !status.message().startsWith(SECRETS));
         var known = apps.get(id);
         // A reconciliation repeats the state without the agent's message.
         boolean repeated = status.source() == StatusSource.MASTER

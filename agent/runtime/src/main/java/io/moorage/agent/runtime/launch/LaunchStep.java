@@ -39,7 +39,7 @@ public interface LaunchStep {
         return false;
     }
 
-    /** Returns how long {@link #prepare} may take; empty for a step that fails by itself when it stalls. */
+    /** Returns how long {@link #prepare} may take; empty for a step that fails by itself when it stalls, or waits for the master. */
     default Optional<Duration> timeLimit() {
         return Optional.empty();
     }

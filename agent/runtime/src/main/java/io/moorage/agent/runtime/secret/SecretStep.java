@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 /** The step that provides a task's secrets and configuration files, and keeps the files up to date while the task runs. */
 final class SecretStep implements LaunchStep {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
     /** The time that a program gets to install its signal handler. Most signals would terminate it before. */
     private static final Duration SIGNAL_GRACE = Duration.ofSeconds(5);
@@ -67,11 +66,6 @@ final class SecretStep implements LaunchStep {
     public boolean appliesTo(ContainerConfig config) {
         return !config.task().secretReferences().isEmpty()
                 || !config.task().configFiles().isEmpty();
-    }
-
-    @Override
-    public Optional<Duration> timeLimit() {
-        return Optional.of(WAIT_MAX);
     }
 
     @Override
