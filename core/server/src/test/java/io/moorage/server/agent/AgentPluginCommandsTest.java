@@ -7,6 +7,8 @@ import io.moorage.agent.daemon.DataLock;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.plugins.RequestSpool;
 import io.moorage.agent.runtime.extension.AgentExtensions;
+import io.moorage.agent.runtime.names.TaskNames;
+import io.moorage.agent.runtime.plugged.PluginRuntimes;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
@@ -48,7 +50,7 @@ class AgentPluginCommandsTest {
                 directory,
                 Map.of(new PluginId("quiet"), settings),
                 List.of(),
-                new RuntimeExtensions(new AgentExtensions(directory)));
+                new RuntimeExtensions(new AgentExtensions(directory), new PluginRuntimes(() -> "none", TaskNames.Source.NONE, id -> false)));
         plugins.load();
         return plugins;
     }
