@@ -51,7 +51,8 @@ public final class SettingVariables {
                         false,
                         Optional.empty(),
                         List.of(),
-                        Optional.empty(), List.of()));
+                        Optional.empty(),
+                        List.of()));
     }
 
     public static ImageSettings readImage(UnaryOperator<String> variables) {

@@ -50,7 +50,8 @@ public record TaskSettings(
                 confined,
                 Optional.empty(),
                 List.of(),
-                Optional.empty(), List.of());
+                Optional.empty(),
+                List.of());
     }
 
     /** Returns the field of a task, or {@link #NONE}. Agents use {@code ContainerConfig.settings} instead. */
@@ -68,7 +69,8 @@ public record TaskSettings(
                 confined,
                 routedPort,
                 generatedSecrets,
-                runtime, steps);
+                runtime,
+                steps);
     }
 
     public TaskSettings withImageResolution(ImageResolution other) {
@@ -81,7 +83,8 @@ public record TaskSettings(
                 confined,
                 routedPort,
                 generatedSecrets,
-                runtime, steps);
+                runtime,
+                steps);
     }
 
     public TaskSettings withKeptData(KeptDataRequest other) {
@@ -94,22 +97,42 @@ public record TaskSettings(
                 confined,
                 routedPort,
                 generatedSecrets,
-                runtime, steps);
+                runtime,
+                steps);
     }
 
     public TaskSettings withRoutedPort(Optional<Integer> port) {
         return new TaskSettings(
-                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, port, generatedSecrets, runtime, steps);
+                image,
+                imageResolution,
+                keptData,
+                killsLeftovers,
+                shutdownGrace,
+                confined,
+                port,
+                generatedSecrets,
+                runtime,
+                steps);
     }
 
     /** Returns a copy with another {@link #killsLeftovers} and {@link #shutdownGrace}. */
     public TaskSettings withStop(boolean kills, Optional<Duration> grace) {
-        return new TaskSettings(image, imageResolution, keptData, kills, grace, confined, routedPort, generatedSecrets, runtime, steps);
+        return new TaskSettings(
+                image, imageResolution, keptData, kills, grace, confined, routedPort, generatedSecrets, runtime, steps);
     }
 
     public TaskSettings withGeneratedSecrets(List<String> names) {
         return new TaskSettings(
-                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort, names, runtime, steps);
+                image,
+                imageResolution,
+                keptData,
+                killsLeftovers,
+                shutdownGrace,
+                confined,
+                routedPort,
+                names,
+                runtime,
+                steps);
     }
 
     public TaskSettings withRuntime(Optional<String> name) {
@@ -122,11 +145,21 @@ public record TaskSettings(
                 confined,
                 routedPort,
                 generatedSecrets,
-                name, steps);
+                name,
+                steps);
     }
 
     public TaskSettings withSteps(List<TaskStep> others) {
         return new TaskSettings(
-                image, imageResolution, keptData, killsLeftovers, shutdownGrace, confined, routedPort, generatedSecrets, runtime, others);
+                image,
+                imageResolution,
+                keptData,
+                killsLeftovers,
+                shutdownGrace,
+                confined,
+                routedPort,
+                generatedSecrets,
+                runtime,
+                others);
     }
 }

@@ -1,8 +1,8 @@
 package io.moorage.cli;
 
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.help.CompletionScript;
 import picocli.CommandLine.Command;

@@ -55,7 +55,8 @@ public enum ExtensionKind {
 
     static boolean isolates(Class<?> type) {
         return Containerizer.class.isAssignableFrom(type)
-                || Isolator.class.isAssignableFrom(type) || PreparationStep.class.isAssignableFrom(type)
+                || Isolator.class.isAssignableFrom(type)
+                || PreparationStep.class.isAssignableFrom(type)
                 || ResourceType.class.isAssignableFrom(type);
     }
 

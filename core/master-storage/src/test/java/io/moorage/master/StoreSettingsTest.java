@@ -132,13 +132,23 @@ class StoreSettingsTest {
     void shouldKeepAHistoryForAnArchiveThatIsAddedLater() throws IOException {
         try (var master = start("m", Map.of("history-days", "0"))) {
             assertThat(master.master.kernel.archivesLogs()).isFalse();
-            assertThat(master.master.module(HistoryModule.class).tasks().config().ageMax()).isZero();
+            assertThat(master.master
+                            .module(HistoryModule.class)
+                            .tasks()
+                            .config()
+                            .ageMax())
+                    .isZero();
             awaitStoredFlags(master);
         }
 
         try (var master = start("m", Map.of("archive", home + "/a"))) {
             assertThat(master.master.kernel.archivesLogs()).isTrue();
-            assertThat(master.master.module(HistoryModule.class).tasks().config().ageMax()).hasDays(1);
+            assertThat(master.master
+                            .module(HistoryModule.class)
+                            .tasks()
+                            .config()
+                            .ageMax())
+                    .hasDays(1);
             assertThat(master.get("/moorage/v1/settings").body()).contains("lasts one day despite");
         }
     }

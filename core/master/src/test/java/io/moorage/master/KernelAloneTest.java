@@ -30,7 +30,9 @@ class KernelAloneTest {
             // then
             assertThat(master.master.kernel.modules.all()).isEmpty();
             assertThat(master.state().encode()).contains("\"only\"", "TASK_RUNNING");
-            assertThat(master.master.operations()).contains(AgentApi.LIST_AGENTS).doesNotContain(AgentApi.GET_AGENT);
+            assertThat(master.master.operations())
+                    .contains(AgentApi.LIST_AGENTS)
+                    .doesNotContain(AgentApi.GET_AGENT);
         }
     }
 
@@ -54,8 +56,8 @@ class KernelAloneTest {
         try (var master = RunningMaster.start(data, Map.of())) {
             var kernel = master.master.kernel;
             var found = new ArrayList<Modules>();
-            found.add(new Modules(
-                    List.of(new Listed(Lower.class, () -> found.getFirst().get(Lower.class, kernel)))));
+            found.add(new Modules(List.of(
+                    new Listed(Lower.class, () -> found.getFirst().get(Lower.class, kernel)))));
 
             assertThatThrownBy(() -> master.master.module(Upper.class))
                     .hasMessageContaining("'Upper': no jar lists its factory");

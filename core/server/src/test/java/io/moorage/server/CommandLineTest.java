@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.cli.FakeMaster;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.CurrentMaster;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterAddress;
 import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,8 +68,7 @@ class CommandLineTest {
     void shouldPreferTheOptionThenTheVariableThenTheLastUp() throws IOException {
         try (var master = new FakeMaster()) {
             // given
-            var invocation =
-                    new Invocation(System.out, System.err, Map.of(), home, InstantSource.system(), List.of());
+            var invocation = new Invocation(System.out, System.err, Map.of(), home, InstantSource.system(), List.of());
             var address = MasterAddress.parse(master.address(), "test");
             String dead = "127.0.0.1:" + Ports.free();
 

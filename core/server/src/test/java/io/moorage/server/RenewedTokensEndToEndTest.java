@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.TaskToken;
 import io.moorage.cli.Terminal;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Invocation;
 import io.moorage.testing.Await;
 import io.moorage.testing.LocalCluster;
 import io.moorage.testing.MoorProcess;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.moorage.cli.Terminal;
-import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterSearch;
 import io.moorage.protocol.api.LoginApi;
 import io.moorage.testing.Await;
 import io.moorage.testing.IdentityProvider;

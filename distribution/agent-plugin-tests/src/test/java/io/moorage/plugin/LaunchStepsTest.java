@@ -126,18 +126,23 @@ class LaunchStepsTest {
     }
 
     private static void awaitTask(String id, String status, String message) {
-        cluster.await("a task of '%s' is %s: %s".formatted(id, status, message), () -> tasks(id).stream()
-                .anyMatch(task -> task.path("status").asText().equals(status)
-                        && task.path("message").asText().contains(message)));
+        cluster.await(
+                "a task of '%s' is %s: %s".formatted(id, status, message),
+                () -> tasks(id).stream()
+                        .anyMatch(task -> task.path("status").asText().equals(status)
+                                && task.path("message").asText().contains(message)));
     }
 
     private static void awaitNothingLeft() {
         var secrets = UUID.nameUUIDFromBytes(cluster.agentData().toString().getBytes(StandardCharsets.UTF_8));
-        cluster.await("no step has left anything", () -> names(cluster.agentData().resolve("extensions/steps"))
-                        .findAny()
-                        .isEmpty()
-                && names(cluster.agentData().resolve("extensions/state/gate")).noneMatch(name -> name.startsWith("mark-"))
-                && names(Path.of("/dev/shm")).noneMatch(name -> name.contains(secrets.toString())));
+        cluster.await(
+                "no step has left anything",
+                () -> names(cluster.agentData().resolve("extensions/steps"))
+                                .findAny()
+                                .isEmpty()
+                        && names(cluster.agentData().resolve("extensions/state/gate"))
+                                .noneMatch(name -> name.startsWith("mark-"))
+                        && names(Path.of("/dev/shm")).noneMatch(name -> name.contains(secrets.toString())));
     }
 
     private static Stream<String> names(Path directory) {
@@ -159,7 +164,8 @@ class LaunchStepsTest {
             waits.put("fetch", "fetch: ['http://127.0.0.1:%d/file']".formatted(silent.getLocalPort()));
             waits.put(
                     "models",
-                    "models: {m: {url: 'hf://org/%s', revision: '%s', endpoint: '%s'}}".formatted(runtime, commit, hub.url()));
+                    "models: {m: {url: 'hf://org/%s', revision: '%s', endpoint: '%s'}}"
+                            .formatted(runtime, commit, hub.url()));
             waits.put("greet", "prepare: {greet: {mode: hold}}");
             waits.put("isolation", "prepare: {greet: {}}\nenv: {HOLD: 'yes'}");
             run(runtime, base + "prepare: {greet: {times: 2}}");
@@ -188,8 +194,9 @@ class LaunchStepsTest {
 
             // then
             crashed.forEach(id -> awaitTask(id, "failed", ""));
-            assertThat(tasks(runtime)).singleElement().satisfies(task -> assertThat(task.path("status").asText())
-                    .isEqualTo("running"));
+            assertThat(tasks(runtime))
+                    .singleElement()
+                    .satisfies(task -> assertThat(task.path("status").asText()).isEqualTo("running"));
             assertThat(cluster.agentData().resolve("extensions/steps")).isNotEmptyDirectory();
             for (var id : crashed) {
                 moor("rm", id);

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 @Tag("podman")
 @Tag("root")
 class PodmanClusterTest {
-    private static final String TASK = "moorage: 1\nruntime: podman\nimage: %s\ncpus: 0.1\nmem: 32MiB\n".formatted(PodmanStore.IMAGE);
+    private static final String TASK =
+            "moorage: 1\nruntime: podman\nimage: %s\ncpus: 0.1\nmem: 32MiB\n".formatted(PodmanStore.IMAGE);
 
     private PodmanStore store;
     private PrivateCluster cluster;
@@ -53,14 +54,19 @@ class PodmanClusterTest {
                 .hasMessageContaining("Cannot use runtime 'podman': no agent has it. Choose one of docker, process,");
 
         cluster.install("podman", "options=" + store.options());
-        PrivateCluster.AWAIT.until("the master knows the runtime", () -> moor("agents").contains("podman"));
+        PrivateCluster.AWAIT.until(
+                "the master knows the runtime", () -> moor("agents").contains("podman"));
         moor("run", web);
         var task = cluster.awaitHealthy("web").at("/app/tasks/0");
-        assertThat(cluster.curl(PrivateCluster.AGENT_IP + ":" + task.at("/ports/0").asInt())).isEqualTo("hello");
+        assertThat(cluster.curl(
+                        PrivateCluster.AGENT_IP + ":" + task.at("/ports/0").asInt()))
+                .isEqualTo("hello");
         assertThat(moor("logs", "web")).contains("serving");
         assertThat(cluster.exec("web", "cat /www/index.html")).containsExactly("hello");
-        assertThatThrownBy(() -> moor("plugin", "remove", "podman")).hasMessageContaining("Tasks still use its runtime 'podman'");
-        assertThatThrownBy(() -> moor("run", definition("team", "kind: service\ncommand: 'true'\nuser: '1900000001:1900000001'\n")))
+        assertThatThrownBy(() -> moor("plugin", "remove", "podman"))
+                .hasMessageContaining("Tasks still use its runtime 'podman'");
+        assertThatThrownBy(() -> moor(
+                        "run", definition("team", "kind: service\ncommand: 'true'\nuser: '1900000001:1900000001'\n")))
                 .hasMessageContaining("runtime 'podman' cannot confine the tasks of teams");
 
         moor("run", "--detach", definition("job", """
@@ -68,13 +74,15 @@ class PodmanClusterTest {
                 command: cd $MESOS_SANDBOX; wget -qO- web.moorage:8080 >answer || (sleep 3; wget -qO- web.moorage:8080 >answer); mv answer job.report; until [ -e go ]; do sleep 0.1; done; exit 42
                 """));
         assertThat(cluster.report("job")).containsExactly("hello");
-        var sandbox = Path.of(cluster.run(List.of("find", cluster.home.toString(), "-name", "job.report"))).getParent();
+        var sandbox = Path.of(cluster.run(List.of("find", cluster.home.toString(), "-name", "job.report")))
+                .getParent();
         cluster.restart(() -> {
             Files.createFile(sandbox.resolve("go"));
             Await.until("the job has exited", () -> containers("{{.ExitCode}}").contains("42"));
             return true;
         });
-        PrivateCluster.AWAIT.until("the job's exit code is known", () -> moor("explain", "job"), text -> text.contains("status 42"));
+        PrivateCluster.AWAIT.until(
+                "the job's exit code is known", () -> moor("explain", "job"), text -> text.contains("status 42"));
 
         moor("plugin", "restart", "podman");
         assertThat(cluster.awaitHealthy("web").at("/app/tasks/0/id")).isEqualTo(task.path("id"));
@@ -90,7 +98,8 @@ class PodmanClusterTest {
     }
 
     private String definition(String id, String fields) throws IOException {
-        return Files.writeString(cluster.home.resolve(id + ".yaml"), TASK + "id: " + id + "\n" + fields).toString();
+        return Files.writeString(cluster.home.resolve(id + ".yaml"), TASK + "id: " + id + "\n" + fields)
+                .toString();
     }
 
     private String moor(String... arguments) throws Exception {

@@ -61,8 +61,7 @@ final class TasksBenchmark implements Callable<Integer> {
         try (var cluster = BenchCluster.in(Optional.empty(), invocation, parent.tls(report))) {
             Optional<TaskPeers> peers = noPeers
                     ? Optional.empty()
-                    : Optional.of(
-                            TaskPeers.install(invocation.moorHome().resolve("peers"), cluster.folder(), report));
+                    : Optional.of(TaskPeers.install(invocation.moorHome().resolve("peers"), cluster.folder(), report));
             cluster.startWithResources("cpus:%d;mem:%d".formatted(slots, 128L * slots));
             run(cluster.master(), "warm-up", Math.min(tasks, WARM_UP_TASKS_MAX));
             measure(cluster, peers, report);

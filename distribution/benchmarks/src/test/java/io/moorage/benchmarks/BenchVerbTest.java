@@ -3,8 +3,8 @@ package io.moorage.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

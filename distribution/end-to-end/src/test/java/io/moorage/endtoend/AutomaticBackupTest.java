@@ -2,8 +2,8 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterSearch;
 import io.moorage.master.backup.BackupChoice;
 import io.moorage.master.backup.BackupIndex;
 import io.moorage.master.backup.BackupRepository;

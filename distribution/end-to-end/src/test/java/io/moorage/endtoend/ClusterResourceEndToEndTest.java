@@ -31,27 +31,34 @@ class ClusterResourceEndToEndTest {
                     .hasMessageContaining("exist: seats");
 
             api.post("/moorage/v1/batch", JOB.formatted("sweep", TASKS, "seats", 1));
-            cluster.await("all tasks have succeeded", () -> api.require("/moorage/v1/batch/sweep")
-                    .path("state")
-                    .asText()
-                    .equals("succeeded"));
+            cluster.await(
+                    "all tasks have succeeded",
+                    () -> api.require("/moorage/v1/batch/sweep")
+                            .path("state")
+                            .asText()
+                            .equals("succeeded"));
 
             var outputs = outputs(cluster.data());
             assertThat(outputs).hasSize(TASKS);
-            assertThat(outputs.stream().map(file -> cluster.data().relativize(file).getName(0)).distinct())
+            assertThat(outputs.stream()
+                            .map(file -> cluster.data().relativize(file).getName(0))
+                            .distinct())
                     .hasSize(3);
             assertThat(mostAtOnce(outputs)).isEqualTo(SEATS);
             assertThat(cluster.run("resource", "list")).containsPattern("seats +20 +0");
 
             api.post("/moorage/v1/batch", JOB.formatted("greedy", 1, "seats", SEATS + 1));
-            cluster.await("the wait is explained", () -> cluster.run("explain", "greedy")
-                    .contains("cluster resource 'seats' has 0 of 20 in use, and the task needs 21"));
+            cluster.await(
+                    "the wait is explained",
+                    () -> cluster.run("explain", "greedy")
+                            .contains("cluster resource 'seats' has 0 of 20 in use, and the task needs 21"));
         }
     }
 
     private static List<Path> outputs(Path data) throws IOException {
         try (var files = Files.walk(data)) {
-            return files.filter(file -> file.endsWith("stdout") && file.toString().contains("/runs/"))
+            return files.filter(
+                            file -> file.endsWith("stdout") && file.toString().contains("/runs/"))
                     .toList();
         }
     }
@@ -61,7 +68,10 @@ class ClusterResourceEndToEndTest {
         var steps = new TreeMap<Long, Integer>();
         for (var file : outputs) {
             for (var line : Files.readAllLines(file)) {
-                steps.merge(Long.parseLong(line.substring(line.indexOf(' ') + 1)), line.startsWith("from") ? 1 : -1, Integer::sum);
+                steps.merge(
+                        Long.parseLong(line.substring(line.indexOf(' ') + 1)),
+                        line.startsWith("from") ? 1 : -1,
+                        Integer::sum);
             }
         }
         int running = 0;

@@ -240,12 +240,7 @@ class ClusterSettingsTest {
         try (var master = RunningMaster.start(open.asking(flagged))) {
             Await.eventually(
                     "the flags are stored",
-                    () -> master.master
-                            .kernel
-                            .decided()
-                            .rules()
-                            .files()
-                            .containsKey(RuleKind.CREDENTIALS.key()));
+                    () -> master.master.kernel.decided().rules().files().containsKey(RuleKind.CREDENTIALS.key()));
         }
 
         try (var master = RunningMaster.start(open)) {

@@ -78,7 +78,10 @@ class EventStreamTest {
             // then: what happened in between comes
             var lines = lines(socket);
             assertThat(next(lines, "event: ")).isEqualTo("turn");
-            assertThat(next(lines, "data: ")).contains("AgentAdmitted").contains("host-1").doesNotContain("notices");
+            assertThat(next(lines, "data: "))
+                    .contains("AgentAdmitted")
+                    .contains("host-1")
+                    .doesNotContain("notices");
         }
         try (var socket = open("?describe=true", "last-event-id: " + position + "\r\n")) {
             var turn = new JsonObject(next(lines(socket), "data: "));

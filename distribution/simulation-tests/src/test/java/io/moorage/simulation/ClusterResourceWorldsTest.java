@@ -35,7 +35,8 @@ class ClusterResourceWorldsTest {
         var random = new Random(seed);
         var cluster = cluster(new BatchSchedulerFactory(), List.of(new ServiceSchedulerFactory()), seed, 3);
         cluster.tasksExitWith(0, Duration.ofSeconds(200));
-        var job = "{'id':'%s','command':'run','array':%d,'retry':{'attempts':50},'cpus':1,'mem':64,'resources':{'seats':%d}}";
+        var job =
+                "{'id':'%s','command':'run','array':%d,'retry':{'attempts':50},'cpus':1,'mem':64,'resources':{'seats':%d}}";
         post(cluster, "/moorage/v1/batch", job.formatted("small", 60, 1));
         post(cluster, "/moorage/v1/batch", job.formatted("large", 10, 3));
         post(cluster, "/v2/apps", "{'id':'web','cmd':'run','instances':3,'cpus':1,'mem':64,'resources':{'seats':2}}");
@@ -68,7 +69,10 @@ class ClusterResourceWorldsTest {
     void shouldKeepAllSeatsBusyAndApplyALoweredTotal() {
         var cluster = cluster(new BatchSchedulerFactory(), List.of(), 1, 3);
         cluster.tasksExitWith(0, Duration.ofSeconds(10));
-        post(cluster, "/moorage/v1/batch", "{'id':'j','command':'run','array':200,'cpus':1,'mem':64,'resources':{'seats':1}}");
+        post(
+                cluster,
+                "/moorage/v1/batch",
+                "{'id':'j','command':'run','array':200,'cpus':1,'mem':64,'resources':{'seats':1}}");
         cluster.advance(Duration.ofSeconds(85));
         assertThat(seats(cluster)).isEqualTo(20);
 
@@ -84,9 +88,15 @@ class ClusterResourceWorldsTest {
     void shouldStartPodsAndConstrainedInstancesAndReplaceThem() {
         var cluster = cluster(new ServiceSchedulerFactory(), List.of(), 1, 3);
         var container = "%s: {command: run, cpus: 1, mem: 64MiB, resources: {seats: 4}}";
-        submit(cluster, "service", "{moorage: 1, kind: service, id: pod, containers: {%s, %s}}"
-                .formatted(container.formatted("a"), container.formatted("b")));
-        post(cluster, "/v2/apps", "{'id':'last','cmd':'run','cpus':1,'mem':64,'resources':{'seats':12},'constraints':[['hostname','IS','host2']]}");
+        submit(
+                cluster,
+                "service",
+                "{moorage: 1, kind: service, id: pod, containers: {%s, %s}}"
+                        .formatted(container.formatted("a"), container.formatted("b")));
+        post(
+                cluster,
+                "/v2/apps",
+                "{'id':'last','cmd':'run','cpus':1,'mem':64,'resources':{'seats':12},'constraints':[['hostname','IS','host2']]}");
         cluster.advance(Duration.ofSeconds(3));
         assertThat(seats(cluster)).isEqualTo(20);
 
@@ -98,7 +108,10 @@ class ClusterResourceWorldsTest {
     @Test
     void shouldStartAGangOnlyWhenAllItsSeatsAreFree() {
         var cluster = cluster(new BatchSchedulerFactory(), List.of(), 1, 3);
-        submit(cluster, "batch", "{moorage: 1, kind: job, id: gang, command: run, gang: true, array: 3, cpus: 10, mem: 64MiB, resources: {seats: 7}}");
+        submit(
+                cluster,
+                "batch",
+                "{moorage: 1, kind: job, id: gang, command: run, gang: true, array: 3, cpus: 10, mem: 64MiB, resources: {seats: 7}}");
         cluster.advance(Duration.ofSeconds(30));
         assertThat(cluster.tasks()).isEmpty();
 
@@ -110,7 +123,10 @@ class ClusterResourceWorldsTest {
     @Test
     void shouldGiveTasksDifferentItemsOfSetsAndRanges() {
         var cluster = cluster(new ServiceSchedulerFactory(), List.of(), 1, 1);
-        post(cluster, "/v2/apps", "{'id':'a','cmd':'run','instances':3,'cpus':1,'mem':64,'resources':{'slots':1,'vlans':2}}");
+        post(
+                cluster,
+                "/v2/apps",
+                "{'id':'a','cmd':'run','instances':3,'cpus':1,'mem':64,'resources':{'slots':1,'vlans':2}}");
         cluster.advance(Duration.ofSeconds(10));
 
         assertThat(cluster.tasks())

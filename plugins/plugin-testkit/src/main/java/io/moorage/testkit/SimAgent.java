@@ -48,7 +48,9 @@ final class SimAgent {
     /** Returns the agent's entry in the set of agents, which has only those that are up. */
     Optional<ClusterAgent> describe() {
         var state = drained ? ClusterAgent.State.DRAINED : ClusterAgent.State.ACTIVE;
-        return up ? Optional.of(new ClusterAgent(id, host, attributes, domain, missing, state, List.of())) : Optional.empty();
+        return up
+                ? Optional.of(new ClusterAgent(id, host, attributes, domain, missing, state, List.of()))
+                : Optional.empty();
     }
 
     AgentInfo info() {

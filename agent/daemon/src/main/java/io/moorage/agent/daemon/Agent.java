@@ -147,8 +147,7 @@ public final class Agent implements AutoCloseable {
         return start(settings, runtimes, health, host, Host.bootId());
     }
 
-    static Agent start(
-            AgentSettings settings, Containerizer runtimes, HealthWatch health, HostView host, String bootId)
+    static Agent start(AgentSettings settings, Containerizer runtimes, HealthWatch health, HostView host, String bootId)
             throws IOException, InterruptedException {
         var closers = new ArrayDeque<AutoCloseable>();
         try {
@@ -519,11 +518,12 @@ public final class Agent implements AutoCloseable {
 
             case AgentOutput.ServeMailbox order -> mailboxes.serve(order);
             case AgentOutput.Resize resize ->
-                runtimes.grow(
-                        resize.config(), executors.pause(resize.config().containerId()));
+                runtimes.grow(resize.config(), executors.pause(resize.config().containerId()));
             case AgentOutput.Recover recover ->
-                runtimes.recover(namedVolumes.recover(
-                        recover.known(), loop.image().bootId().orElseThrow()), this::heard);
+                runtimes.recover(
+                        namedVolumes.recover(
+                                recover.known(), loop.image().bootId().orElseThrow()),
+                        this::heard);
             case AgentOutput.WatchHealth watch -> watch(watch);
             case AgentOutput.UnwatchHealth unwatch -> health.unwatch(unwatch.containerId());
             case AgentOutput.Stop stop -> LOG.error("{}", stop.sentence());

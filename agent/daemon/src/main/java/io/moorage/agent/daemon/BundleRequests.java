@@ -2,11 +2,11 @@ package io.moorage.agent.daemon;
 
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.content.image.ImageStore;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.moorage.trust.VerifiedStream;
-import io.moorage.content.image.ImageStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -77,11 +77,7 @@ final class RunningAgent implements AutoCloseable {
                 SandboxRetention.DEFAULT,
                 ExecutorTimeouts.DEFAULT);
         agent = Agent.start(
-                settings,
-                containers,
-                HealthWatch.none(),
-                new HostView(() -> pid -> USED, TreeMap::new, log),
-                "boot-1");
+                settings, containers, HealthWatch.none(), new HostView(() -> pid -> USED, TreeMap::new, log), "boot-1");
         version = master.admit().agentVersion();
     }
 

@@ -30,8 +30,11 @@ public sealed interface ContainerEvent {
      * @param ip the address at which the container's ports are reachable, or empty for the agent's address
      * @param report since 0.6
      */
-    record Started(ContainerId containerId, long pid, String ip, @Experimental StartReport report)
-            implements ContainerEvent {
+    record Started(
+            ContainerId containerId,
+            long pid,
+            String ip,
+            @Experimental StartReport report) implements ContainerEvent {
         public Started(ContainerId containerId, long pid, String ip) {
             this(containerId, pid, ip, StartReport.NONE);
         }

@@ -60,7 +60,8 @@ public final class CountedResources {
         var variables = new TreeMap<String, String>();
         held.flattened().byName().forEach((name, value) -> {
             if (isCounted(name, value)) {
-                variables.put(VARIABLE_PREFIX + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_"), text(value));
+                variables.put(
+                        VARIABLE_PREFIX + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_"), text(value));
             }
         });
         return variables;
@@ -81,7 +82,8 @@ public final class CountedResources {
 
     private static Value first(Value value, long count) {
         if (value instanceof Value.Items set) {
-            return new Value.Items(new TreeSet<>(set.items().stream().limit(count).toList()));
+            return new Value.Items(
+                    new TreeSet<>(set.items().stream().limit(count).toList()));
         }
         var taken = new ArrayList<Value.Range>();
         long left = count;

@@ -113,10 +113,7 @@ public final class Credential {
             // profile.
             var fresh = DiskFiles.isPosix(file)
                     ? Files.createTempFile(
-                            invocation.moorHome(),
-                            "tokens",
-                            ".new",
-                            PosixFilePermissions.asFileAttribute(OWNER_ALONE))
+                            invocation.moorHome(), "tokens", ".new", PosixFilePermissions.asFileAttribute(OWNER_ALONE))
                     : Files.createTempFile(invocation.moorHome(), "tokens", ".new");
             DiskFiles.replaceWith(Files.write(fresh, lines), file);
             return file;

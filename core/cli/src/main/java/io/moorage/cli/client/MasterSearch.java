@@ -78,8 +78,8 @@ public final class MasterSearch {
     /** Asks a master of a TLS cluster for the members and saves them for later commands. */
     public static void rememberMembers(MasterClient master, Invocation invocation) {
         master.cluster()
-                .ifPresent(cluster ->
-                        new KnownClusters(invocation).remember(cluster, master.address(), members(master)));
+                .ifPresent(
+                        cluster -> new KnownClusters(invocation).remember(cluster, master.address(), members(master)));
     }
 
     /** Returns the addresses of the cluster's masters, or none if the master cannot report them now. */

@@ -1,9 +1,9 @@
 package io.moorage.cli.command;
 
 import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Invocation;
 import io.moorage.zookeeper.ZooKeeperAddress;
 import java.util.List;
 import java.util.Optional;

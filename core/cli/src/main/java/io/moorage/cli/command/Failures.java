@@ -2,8 +2,8 @@ package io.moorage.cli.command;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.text.ControlCharacters;
 import java.util.Locale;
 

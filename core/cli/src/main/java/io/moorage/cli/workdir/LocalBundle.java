@@ -66,8 +66,7 @@ public final class LocalBundle {
                 master,
                 directory,
                 ".moorignore",
-                () -> DirectoryScan.of(
-                        directory, omitted, verb.invocation().environment(), Instant.now(), verb::warn));
+                () -> DirectoryScan.of(directory, omitted, verb.invocation().environment(), Instant.now(), verb::warn));
     }
 
     /** Reads the selected parts of a directory. */

@@ -11,13 +11,13 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.Progress;
-import io.moorage.protocol.api.BundleApi;
-import io.moorage.trust.NativeCrypto;
 import io.moorage.content.image.EngineImage;
 import io.moorage.content.image.ImageConfig;
 import io.moorage.content.image.ImageStore;
 import io.moorage.content.image.ImageUpload;
 import io.moorage.content.image.LayerCache;
+import io.moorage.protocol.api.BundleApi;
+import io.moorage.trust.NativeCrypto;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -52,8 +52,7 @@ public final class LocalImage {
     public StoredImage upload(String role, boolean dryRun) throws InterruptedException {
         var architecture = masterArchitecture();
         var docker = new LocalDocker(verb.invocation().environment());
-        var cache =
-                new LayerCache(verb.invocation().moorHome().resolve("cache").resolve("images"));
+        var cache = new LayerCache(verb.invocation().moorHome().resolve("cache").resolve("images"));
         try {
             var id = docker.imageId(name);
             try (var image = new EngineImage(id, cache, archive -> export(docker, id, archive))) {

@@ -1,8 +1,8 @@
 package io.moorage.cli.workload;
 
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.kind.Actions;
 import io.moorage.cli.workload.kind.ChangeOptions;

@@ -202,8 +202,8 @@ class MasterSearchTest {
     void shouldGiveEveryMasterOfAPinnedClusterTheTokenForItsMetrics() throws Exception {
         login();
 
-        var client = MemberMetrics.client(
-                find("https://" + first.address()), "192.0.2.1:5050", invocation(home, Map.of()));
+        var client =
+                MemberMetrics.client(find("https://" + first.address()), "192.0.2.1:5050", invocation(home, Map.of()));
 
         assertThat(client.token()).contains("saved");
         assertThat(client.address().secure()).isTrue();

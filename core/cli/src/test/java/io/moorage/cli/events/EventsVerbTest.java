@@ -134,14 +134,15 @@ class EventsVerbTest {
     /** A bar separates the changes of one turn. */
     private static String turns(String... changes) {
         return IntStream.rangeClosed(1, changes.length)
-                .mapToObj(turn -> "id: 1-%d\nevent: turn\ndata: {\"term\":1,\"sequence\":%d,\"changes\":[%s],\"notices\":[%s]}\n\n"
-                        .formatted(
-                                turn,
-                                turn,
-                                changes[turn - 1].replace("\n", "").replace('|', ','),
-                                Stream.of(changes[turn - 1].split("\\|", -1))
-                                        .map(change -> NOTICES.getOrDefault(change, "null"))
-                                        .collect(Collectors.joining(","))))
+                .mapToObj(turn ->
+                        "id: 1-%d\nevent: turn\ndata: {\"term\":1,\"sequence\":%d,\"changes\":[%s],\"notices\":[%s]}\n\n"
+                                .formatted(
+                                        turn,
+                                        turn,
+                                        changes[turn - 1].replace("\n", "").replace('|', ','),
+                                        Stream.of(changes[turn - 1].split("\\|", -1))
+                                                .map(change -> NOTICES.getOrDefault(change, "null"))
+                                                .collect(Collectors.joining(","))))
                 .collect(Collectors.joining());
     }
 }

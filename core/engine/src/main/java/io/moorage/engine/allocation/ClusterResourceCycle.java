@@ -98,7 +98,8 @@ public final class ClusterResourceCycle {
         for (int leaf = turns.next(NOBODY); leaf >= 0; leaf = turns.next(NOBODY)) {
             int claimant = turns.claimantOf(leaf);
             var name = index.claimants().claimant(claimant);
-            // The offer for one need erases the refusal of another, so only the pause keeps them from alternating at once.
+            // The offer for one need erases the refusal of another, so only the pause keeps them from alternating at
+            // once.
             boolean rests = offers.leftUnused(name)
                     && needs(claimant).stream().map(Need::ofCluster).distinct().count() > 1;
             for (var need : rests ? List.<Need>of() : needs(claimant)) {

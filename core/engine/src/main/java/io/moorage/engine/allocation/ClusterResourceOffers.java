@@ -86,8 +86,8 @@ public final class ClusterResourceOffers {
     }
 
     private void pause(Offered offer, Instant now) {
-        var held = Collections.min(
-                List.of(PATIENCE, Collections.max(List.of(HELD_MIN, Duration.between(offer.since(), now)))));
+        var held = Collections.min(List.of(
+                PATIENCE, Collections.max(List.of(HELD_MIN, Duration.between(offer.since(), now)))));
         pausedUntil.put(offer.holder(), now.plus(held.multipliedBy(PAUSE_FACTOR)));
     }
 
@@ -206,7 +206,8 @@ public final class ClusterResourceOffers {
                 .filter(other -> !other.equals(holder))
                 .anyMatch(other -> demandsOf(other)
                         .map(own -> own.flatMap(demand -> demand.shapes().stream())
-                                .anyMatch(shape -> !amounts.intersect(shape.resources().scalars())
+                                .anyMatch(shape -> !amounts.intersect(
+                                                shape.resources().scalars())
                                         .isEmpty()))
                         .orElse(true));
     }

@@ -49,7 +49,8 @@ final class ClusterResourceLack {
 
     private static Optional<String> quota(ClusterState state, Role role, String name, long wanted) {
         var roles = state.decided().roles().values().stream()
-                .filter(one -> one.quota().limits().containsKey(name) || one.quota().guarantee(name) > 0)
+                .filter(one ->
+                        one.quota().limits().containsKey(name) || one.quota().guarantee(name) > 0)
                 .sorted(Comparator.comparing(DecidedRole::role, Role.BY_TREE))
                 .toList();
         if (roles.isEmpty()) {

@@ -51,9 +51,8 @@ final class ClusterResourceBudget {
     }
 
     private long left(Role role, String name) {
-        long left = declared.total().thousandths(name)
-                - declared.inUse().thousandths(name)
-                - planned(name, other -> true);
+        long left =
+                declared.total().thousandths(name) - declared.inUse().thousandths(name) - planned(name, other -> true);
         for (var above : state.decided().roles().values()) {
             if (role.within(above.role()) && above.quota().limits().containsKey(name)) {
                 long used = holdings().usedWithin(above.role()).thousandths(name)

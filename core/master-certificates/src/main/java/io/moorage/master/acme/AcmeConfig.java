@@ -41,6 +41,8 @@ public record AcmeConfig(
                 .or(() -> settings.find(Setting.ACME_DNS_SERVER)
                         .flatMap(server -> settings.find(Setting.ACME_DNS_KEY).map(key -> new DnsUpdate(server, key))))
                 .map(publisher -> new DnsChallenge(
-                        publisher, new DnsLookup(settings.find(Setting.ACME_DNS_RESOLVER)), settings.get(Setting.ACME_DNS_WAIT)));
+                        publisher,
+                        new DnsLookup(settings.find(Setting.ACME_DNS_RESOLVER)),
+                        settings.get(Setting.ACME_DNS_WAIT)));
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.master.events;
 
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.notice.ChangeText;
 import io.moorage.master.grid.MasterGrid;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Feature;
@@ -9,7 +10,6 @@ import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.master.server.Sequence;
 import io.moorage.protocol.api.StateApi;
-import io.moorage.engine.notice.ChangeText;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -24,9 +24,12 @@ public record EventRoutes(MasterContext master, EventRing events, MasterGrid gri
                     () -> master.loop().readable().state(), master.visible().sight(context));
             boolean readOnly = Caller.of(context).readOnly();
             var shown = seen.and(change -> !(readOnly && holdsDefinitions(change)));
-            Supplier<ChangeText> wording = () -> ChangeText.of(master.loop().readable().state().decided());
+            Supplier<ChangeText> wording =
+                    () -> ChangeText.of(master.loop().readable().state().decided());
             var text = new EventText(
-                    readOnly, Optional.of(wording).filter(any -> context.queryParam("describe").contains("true")));
+                    readOnly,
+                    Optional.of(wording)
+                            .filter(any -> context.queryParam("describe").contains("true")));
             EventStream.open(master.vertx(), events, archive, context.request(), shown, text, resume);
         });
     }

@@ -14,7 +14,8 @@ import java.util.function.Supplier;
  */
 record EventText(boolean hidesValues, Optional<Supplier<ChangeText>> wording) {
     Buffer of(EventRing.Entry entry) {
-        var buffer = wording.map(words -> entry.buffer(notices(entry, words.get()))).orElseGet(entry::buffer);
+        var buffer =
+                wording.map(words -> entry.buffer(notices(entry, words.get()))).orElseGet(entry::buffer);
         return hidesValues ? Buffer.buffer(HiddenValues.in(buffer.getBytes())) : buffer;
     }
 

@@ -15,8 +15,8 @@ import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.effect.Effect;
-import io.moorage.engine.state.AdmittedAgent.Standing;
 import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.AdmittedAgent.Standing;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.turn.Turn;
@@ -250,8 +250,8 @@ public final class ClusterHistory {
                     .flatMap(agent -> Optional.ofNullable(agent.tasks().get(key)).stream())
                     .map(LiveTask::role)
                     .findFirst();
-            role.ifPresent(
-                    known -> reported.put(key, RecordedTask.of(key, task.task(), known, change.agentId(), task.state())));
+            role.ifPresent(known ->
+                    reported.put(key, RecordedTask.of(key, task.task(), known, change.agentId(), task.state())));
         }
         knownBefore.ifPresent(agent -> end(
                 turn,
@@ -407,7 +407,10 @@ public final class ClusterHistory {
                 complete(task);
             }
         }
-        turn.after().decided().framework(id).ifPresent(over -> tell(new OperatorEvent.FrameworkRemoved(id, over.info())));
+        turn.after()
+                .decided()
+                .framework(id)
+                .ifPresent(over -> tell(new OperatorEvent.FrameworkRemoved(id, over.info())));
         frameworks.keySet().retainAll(turn.after().decided().frameworks().keySet());
     }
 

@@ -64,8 +64,8 @@ public record RecordedTask(
         var kept = info.toBuilder()
                 .command(FORGOTTEN)
                 .container(info.container().filter(RecordedTask::isShort))
-                .healthChecks(
-                        info.healthCheck().filter(RecordedTask::isShort).stream().toList())
+                .healthChecks(info.healthCheck().filter(RecordedTask::isShort).stream()
+                        .toList())
                 .check(Optional.empty())
                 .labels(characters > TEXT_MAX ? new TreeMap<>() : info.labels())
                 .discovery(info.discovery().filter(RecordedTask::isShort))

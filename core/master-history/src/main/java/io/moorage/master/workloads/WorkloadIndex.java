@@ -234,8 +234,6 @@ public final class WorkloadIndex implements Parts.Source {
 
     private SnapshotCache<KindReader.Selection> newAlertCache(String kind, Predicate<WorkloadRow> isTroubled) {
         return new SnapshotCache<>(
-                vertx,
-                () -> reader(kind).select(isTroubled),
-                found -> LIFETIME_PER_ROW.multipliedBy(found.total()));
+                vertx, () -> reader(kind).select(isTroubled), found -> LIFETIME_PER_ROW.multipliedBy(found.total()));
     }
 }

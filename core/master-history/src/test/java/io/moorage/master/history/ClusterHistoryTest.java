@@ -141,7 +141,8 @@ class ClusterHistoryTest {
 
         // then
         var live = state.agent(AGENT).orElseThrow().tasks().get(key("t"));
-        assertThat(statuses(clusterHistory.story(live))).containsExactly(TaskState.TASK_STARTING, TaskState.TASK_RUNNING);
+        assertThat(statuses(clusterHistory.story(live)))
+                .containsExactly(TaskState.TASK_STARTING, TaskState.TASK_RUNNING);
         assertThat(told()).containsExactly(TaskState.TASK_STARTING, TaskState.TASK_RUNNING, TaskState.TASK_RUNNING);
     }
 

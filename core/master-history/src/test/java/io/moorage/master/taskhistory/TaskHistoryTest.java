@@ -30,8 +30,8 @@ import io.moorage.link.ToMaster;
 import io.moorage.master.history.ClusterHistory;
 import io.moorage.master.parts.Parts;
 import io.moorage.master.usage.UsageOwner;
-import io.moorage.protocol.api.HistoryApi.TaskRun;
 import io.moorage.protocol.api.HistoryApi;
+import io.moorage.protocol.api.HistoryApi.TaskRun;
 import io.moorage.protocol.api.TaskApi.MeasuredAmounts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -726,7 +726,8 @@ class TaskHistoryTest {
 
     private void open(HistoryConfig config) {
         history = new TaskHistory(directory.resolve("history"), () -> config, () -> true, scene::now);
-        clusterHistory = new ClusterHistory((source, happening) -> history.recorder().heard(happening));
+        clusterHistory =
+                new ClusterHistory((source, happening) -> history.recorder().heard(happening));
     }
 
     private void restart() {

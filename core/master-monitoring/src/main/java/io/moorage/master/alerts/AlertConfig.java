@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 public record AlertConfig(OperatorWebhook webhook, Duration delay) {
     public static Optional<AlertConfig> of(Settings settings) {
-        return settings.find(Setting.ALERT_WEBHOOK).map(webhook -> new AlertConfig(webhook, settings.get(Setting.ALERT_AFTER)));
+        return settings.find(Setting.ALERT_WEBHOOK)
+                .map(webhook -> new AlertConfig(webhook, settings.get(Setting.ALERT_AFTER)));
     }
 }

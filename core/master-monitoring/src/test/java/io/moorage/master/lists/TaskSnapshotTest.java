@@ -71,8 +71,8 @@ class TaskSnapshotTest {
         for (var change : changes) {
             state = ClusterAppliers.apply(state, change);
         }
-        snapshot = Optional.of(
-                new TaskSnapshot(new TaskSource(state, new ClusterHistory((history, event) -> {}), List.of()), snapshot));
+        snapshot = Optional.of(new TaskSnapshot(
+                new TaskSource(state, new ClusterHistory((history, event) -> {}), List.of()), snapshot));
         return snapshot.get().rows(new Viewer(state, Sight.ALL)).getFirst();
     }
 }

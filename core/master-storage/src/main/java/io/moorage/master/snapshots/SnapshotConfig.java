@@ -29,6 +29,7 @@ public record SnapshotConfig(Optional<Long> quotaBytes, Duration verifyEvery) {
     }
 
     public static SnapshotConfig of(Settings settings) {
-        return new SnapshotConfig(settings.find(Setting.SNAPSHOT_QUOTA), Duration.ofHours(settings.get(Setting.SNAPSHOT_VERIFY_HOURS)));
+        return new SnapshotConfig(
+                settings.find(Setting.SNAPSHOT_QUOTA), Duration.ofHours(settings.get(Setting.SNAPSHOT_VERIFY_HOURS)));
     }
 }

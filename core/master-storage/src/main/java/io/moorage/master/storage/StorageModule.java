@@ -115,7 +115,8 @@ public final class StorageModule implements MasterModule {
                 plugins,
                 this::storeConfig,
                 encryption,
-                () -> storeConfig().backsUpToArchive() || !history.archivedBytes().isEmpty());
+                () -> storeConfig().backsUpToArchive()
+                        || !history.archivedBytes().isEmpty());
         conversion = new StoreConversion(context, stores, encryption, history);
         archive = plugins.any()
                 ? Optional.of(new Archive(

@@ -224,11 +224,11 @@ public final class Authority {
     public Requester submitting(Requester caller) {
         return caller.withResources(resources.of(loop.published().state()))
                 .withRuntimes(loop.published().state().agents().stream()
-                .flatMap(agent -> agent.info().runtimes().stream())
-                .filter(runtime -> RuntimeStatus.isOfPlugin(runtime.name()))
-                .map(runtime -> runtime.with(true, ""))
-                .distinct()
-                .toList());
+                        .flatMap(agent -> agent.info().runtimes().stream())
+                        .filter(runtime -> RuntimeStatus.isOfPlugin(runtime.name()))
+                        .map(runtime -> runtime.with(true, ""))
+                        .distinct()
+                        .toList());
     }
 
     /** Returns whether the cluster protects services and confines the default role unless it is told otherwise. */

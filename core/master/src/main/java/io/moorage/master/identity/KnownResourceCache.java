@@ -14,7 +14,8 @@ final class KnownResourceCache {
     @SuppressWarnings("ReferenceEquality") // the parts of a state are immutable, and comparing them would cost as much
     synchronized KnownResources of(ClusterState state) {
         var cluster = state.decided().clusterResources();
-        List<Object> current = List.of(state.decided().agents(), state.live().awaited(), cluster.totals(), cluster.brought());
+        List<Object> current =
+                List.of(state.decided().agents(), state.live().awaited(), cluster.totals(), cluster.brought());
         if (sources.isEmpty() || IntStream.range(0, current.size()).anyMatch(i -> current.get(i) != sources.get(i))) {
             known = ResourceNames.known(state);
             sources = current;

@@ -201,8 +201,8 @@ public final class Settings {
 
     boolean differ(Settings other, List<Setting<?>> among) {
         return among.stream()
-                .anyMatch(setting ->
-                        !text(setting).equals(other.text(setting)) || isUnreadable(setting) != other.isUnreadable(setting));
+                .anyMatch(setting -> !text(setting).equals(other.text(setting))
+                        || isUnreadable(setting) != other.isUnreadable(setting));
     }
 
     Optional<String> text(Setting<?> setting) {

@@ -140,8 +140,7 @@ public final class SettingsFeature implements Feature {
         var changed = List.copyOf(names.keySet());
         AuditLog.asked(call.context(), JsonObject.of("settings", changed));
         // The check of the stores holds only for the version that it has seen.
-        var version =
-                Optional.of(rules.version()).filter(any -> before.differ(after, Setting.OF_STORES));
+        var version = Optional.of(rules.version()).filter(any -> before.differ(after, Setting.OF_STORES));
         master.vertx()
                 .executeBlocking(() -> changeCheck.check(before, after), false)
                 .onSuccess(ofStores -> call.submit(

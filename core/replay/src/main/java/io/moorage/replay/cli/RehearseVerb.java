@@ -2,8 +2,8 @@ package io.moorage.replay.cli;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Since;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Offset.offset;
 
 import io.moorage.cli.Moor;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.replay.history.HistoryFile;
 import io.moorage.replay.rehearsal.Histories;
 import java.io.ByteArrayOutputStream;

@@ -2,8 +2,8 @@ package io.moorage.server.agent;
 
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterAddress;
 import io.moorage.codec.DiskFiles;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;

@@ -39,8 +39,8 @@ import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.tenancy.HostGrants;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.codec.ResourceText;
 import io.moorage.endpoints.ProcessLog;
@@ -228,7 +228,10 @@ public final class AgentPart {
                             log,
                             host,
                             Optional.of(new AgentPlugins(
-                                    data, flags.pluginSettings(), builtIn, new RuntimeExtensions(extensions, host.ofPlugins()))),
+                                    data,
+                                    flags.pluginSettings(),
+                                    builtIn,
+                                    new RuntimeExtensions(extensions, host.ofPlugins()))),
                             flags.reclaim() ? Optional.of(reclaim) : Optional.empty(),
                             new RuntimeDisk(
                                     host.docker(),

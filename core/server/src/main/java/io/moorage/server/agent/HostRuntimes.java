@@ -64,7 +64,8 @@ record HostRuntimes(
 
         synchronized void builtInChanged(List<RuntimeStatus> states) {
             builtIn = states;
-            listener.accept(Stream.of(builtIn, provided, steps).flatMap(List::stream).toList());
+            listener.accept(
+                    Stream.of(builtIn, provided, steps).flatMap(List::stream).toList());
         }
 
         synchronized void stepsChanged(List<RuntimeStatus> states) {

@@ -3,9 +3,9 @@ package io.moorage.server.agent;
 import io.moorage.api.mesh.MeshRange;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.codec.DiskFiles;
 import io.moorage.protocol.api.MeshApi;
@@ -150,13 +150,11 @@ public record MeshAddress(String ip, MeshRange range) {
         }
     }
 
-    private static SSLSocketFactory sockets(Identity identity, Invocation invocation)
-            throws GeneralSecurityException {
+    private static SSLSocketFactory sockets(Identity identity, Invocation invocation) throws GeneralSecurityException {
         var context = SSLContext.getInstance("TLSv1.3");
         context.init(
                 new KeyManager[] {new IdentityKeys(() -> identity)},
-                new TrustManager[] {
-                    new TrustedPeers(identity.authority(), Set.of(PeerRole.MASTER), invocation.clock())
+                new TrustManager[] {new TrustedPeers(identity.authority(), Set.of(PeerRole.MASTER), invocation.clock())
                 },
                 null);
         return context.getSocketFactory();

@@ -3,8 +3,8 @@ package io.moorage.server.agent;
 import io.moorage.agent.daemon.plugins.PluginDirectory;
 import io.moorage.api.mesh.MeshRange;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterAddress;
 import io.moorage.server.process.BundledPlugins;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,8 +31,7 @@ final class MeshOption {
     private Optional<Boolean> mesh = Optional.empty();
 
     /** Returns the agent's mesh address if it is to have one, and installs or removes the plugin. */
-    Optional<MeshAddress> address(
-            Path data, AgentMasters masters, Optional<Path> clusterSecret, Invocation invocation)
+    Optional<MeshAddress> address(Path data, AgentMasters masters, Optional<Path> clusterSecret, Invocation invocation)
             throws InterruptedException {
         var zip = PluginDirectory.of(data).resolve(PLUGIN + ".zip");
         try {

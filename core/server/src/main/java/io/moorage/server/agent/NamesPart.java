@@ -95,8 +95,6 @@ final class NamesPart {
     }
 
     private RuntimeStatus warned(RuntimeStatus runtime) {
-        return runtime.available()
-                ? runtime.with(true, (runtime.warning() + " " + warning).strip())
-                : runtime;
+        return runtime.available() ? runtime.with(true, (runtime.warning() + " " + warning).strip()) : runtime;
     }
 }

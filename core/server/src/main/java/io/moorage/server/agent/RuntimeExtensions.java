@@ -26,7 +26,8 @@ record RuntimeExtensions(AgentExtensions extensions, PluginRuntimes runtimes) im
                 .map(runtime -> runtimes.extension(pluginId, runtime))
                 .toList();
         try {
-            extensions.put(pluginId, Stream.concat(loaded.stream(), added.stream()).toList());
+            extensions.put(
+                    pluginId, Stream.concat(loaded.stream(), added.stream()).toList());
             added.forEach(RuntimeExtension::activate);
         } catch (ExtensionException e) {
             throw new PluginRefusedException("Cannot activate the plugin: %s.".formatted(e.getMessage()), e);

@@ -1,7 +1,7 @@
 package io.moorage.server.backup;
 
-import io.moorage.cli.client.SavedConnection;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.SavedConnection;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.RecoveryKey;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.moorage.server.discovery;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.discovery.traefik.IngressSettings;
 import io.moorage.discovery.traefik.TraefikIngress;
 import io.moorage.server.process.Stopping;
@@ -75,8 +75,7 @@ public final class IngressVerb extends BalancerVerb {
         var settings = settings();
         var ingress = start(
                 "Cannot start the ingress.",
-                () -> TraefikIngress.start(
-                        settings, this::masters, invocation().out()));
+                () -> TraefikIngress.start(settings, this::masters, invocation().out()));
         announceAddress();
         var ended = new CompletableFuture<String>();
         var exited = ingress.ended().thenAccept(ended::complete);

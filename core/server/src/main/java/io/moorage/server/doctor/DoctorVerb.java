@@ -6,10 +6,10 @@ import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MemberMetrics;
-import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.roles.PreemptionCheck;
@@ -312,8 +312,7 @@ public final class DoctorVerb extends AskingVerb {
             good("reclaim", "enabled on %d of %s.".formatted(enabled, Words.count(agents.size(), "agent")));
         }
         ReclaimCheck.warnings(
-                        agents,
-                        LocalAgents.find(Optional.empty(), invocation()).directories())
+                        agents, LocalAgents.find(Optional.empty(), invocation()).directories())
                 .forEach(warning -> warning("reclaim", warning));
     }
 

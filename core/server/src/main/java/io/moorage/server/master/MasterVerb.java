@@ -3,8 +3,8 @@ package io.moorage.server.master;
 import io.moorage.api.Role;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.ZooKeeperLookup;
 import io.moorage.engine.state.DecidedRole;
 import io.moorage.master.MasterConfig;
@@ -26,10 +26,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine;
 
 @Command(
         name = "master",
@@ -178,8 +178,8 @@ public final class MasterVerb extends HostVerb {
         var places = places();
         var flags = options.flags(this, data(), domain.domain());
         var names = dns.listen(this);
-        var running = RunningMaster.start(
-                invocation(), flags, config -> placed(config, places), log.open(data(), "master"));
+        var running =
+                RunningMaster.start(invocation(), flags, config -> placed(config, places), log.open(data(), "master"));
         var master = running.master();
         var address = running.address();
         master.weighFirst(first);

@@ -2,8 +2,8 @@ package io.moorage.server.master;
 
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterAddress;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.master.Master;
 import io.moorage.master.MasterConfig;

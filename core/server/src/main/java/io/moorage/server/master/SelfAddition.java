@@ -2,8 +2,8 @@ package io.moorage.server.master;
 
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.PinnedCluster;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.PinnedCluster;
 import io.moorage.codec.DiskFiles;
 import io.moorage.master.peers.Peers;
 import io.moorage.protocol.Empty;

@@ -2,8 +2,8 @@ package io.moorage.server.options;
 
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.command.FlagSources;
 import io.moorage.cli.command.Verb;
 import io.moorage.endpoints.logging.JsonLogs;

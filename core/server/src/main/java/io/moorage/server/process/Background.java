@@ -1,8 +1,8 @@
 package io.moorage.server.process;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.ProcessLocale;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.ProcessLocale;
 import io.moorage.endpoints.logging.LogFiles;
 import java.io.File;
 import java.io.IOException;

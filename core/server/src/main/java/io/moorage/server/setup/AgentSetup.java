@@ -1,16 +1,16 @@
 package io.moorage.server.setup;
 
 import io.moorage.agent.daemon.plugins.PluginDirectory;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.PinnedCluster;
-import io.moorage.cli.client.Invocation;
+import io.moorage.content.image.ImageConfig;
 import io.moorage.server.agent.AgentCertificate;
 import io.moorage.server.agent.AgentVerb;
 import io.moorage.server.setup.host.HostCommands;
 import io.moorage.server.setup.host.HostService;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.Identity;
-import io.moorage.content.image.ImageConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +27,7 @@ final class AgentSetup extends ServiceSetup {
     private final Optional<MasterSetup> master;
 
     AgentSetup(
-            SetupOptions options,
-            Invocation invocation,
-            Optional<Invitation> invitation,
-            Optional<MasterSetup> master)
+            SetupOptions options, Invocation invocation, Optional<Invitation> invitation, Optional<MasterSetup> master)
             throws IOException {
         super(HostService.agent, options, invocation);
         this.invitation = invitation;

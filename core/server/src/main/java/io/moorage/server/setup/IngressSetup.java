@@ -28,8 +28,7 @@ final class IngressSetup extends ServiceSetup {
     private final Path credential;
     private final Path authority;
 
-    IngressSetup(
-            SetupOptions options, Invocation invocation, Optional<Invitation> given, Optional<MasterSetup> master)
+    IngressSetup(SetupOptions options, Invocation invocation, Optional<Invitation> given, Optional<MasterSetup> master)
             throws IOException {
         super(HostService.ingress, options, invocation);
         invitation = given.or(() -> master.map(local -> local.invite(service)));

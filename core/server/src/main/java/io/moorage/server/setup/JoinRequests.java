@@ -2,8 +2,8 @@ package io.moorage.server.setup;
 
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.PinnedCluster;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.PinnedCluster;
 import io.moorage.cli.text.ControlCharacters;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;

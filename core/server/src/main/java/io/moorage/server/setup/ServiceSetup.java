@@ -2,9 +2,9 @@ package io.moorage.server.setup;
 
 import io.moorage.api.Blob;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.PinnedCluster;
-import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.UserFile;
 import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginZip;

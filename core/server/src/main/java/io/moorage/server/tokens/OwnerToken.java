@@ -2,10 +2,10 @@ package io.moorage.server.tokens;
 
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.CurrentMaster;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.RotatingMasters;
-import io.moorage.cli.client.Invocation;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.Tokens;

@@ -2,10 +2,10 @@ package io.moorage.server.up;
 
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Invocation;
 import io.moorage.server.options.ConfigFile;
 import io.moorage.server.process.Background;
 import java.io.IOException;

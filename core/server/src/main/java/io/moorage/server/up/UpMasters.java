@@ -1,7 +1,7 @@
 package io.moorage.server.up;
 
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterAddress;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.server.master.RunningMaster;
 import java.util.List;

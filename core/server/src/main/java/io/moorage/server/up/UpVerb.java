@@ -2,8 +2,8 @@ package io.moorage.server.up;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Failures;
 import io.moorage.cli.text.Words;
 import io.moorage.master.settings.Settings;

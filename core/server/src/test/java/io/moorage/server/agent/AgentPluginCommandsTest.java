@@ -50,7 +50,9 @@ class AgentPluginCommandsTest {
                 directory,
                 Map.of(new PluginId("quiet"), settings),
                 List.of(),
-                new RuntimeExtensions(new AgentExtensions(directory), new PluginRuntimes(() -> "none", TaskNames.Source.NONE, id -> false)));
+                new RuntimeExtensions(
+                        new AgentExtensions(directory),
+                        new PluginRuntimes(() -> "none", TaskNames.Source.NONE, id -> false)));
         plugins.load();
         return plugins;
     }

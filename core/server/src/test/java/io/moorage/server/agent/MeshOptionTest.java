@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterAddress;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;

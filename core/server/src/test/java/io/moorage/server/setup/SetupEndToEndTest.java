@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.PinnedCluster;
-import io.moorage.cli.client.Invocation;
 import io.moorage.master.backup.BackupCipher;
 import io.moorage.master.stores.StoreDirectory;
 import io.moorage.protocol.api.SetupApi;

@@ -180,7 +180,8 @@ public final class AgentOffer {
         var environment = new TreeMap<>(old.environment());
         environment.putAll(CountedResources.variables(task.resources()));
         return task.toBuilder()
-                .command(new CommandInfo(old.shell(), old.value(), old.arguments(), environment, old.uris(), old.user()))
+                .command(
+                        new CommandInfo(old.shell(), old.value(), old.arguments(), environment, old.uris(), old.user()))
                 .build();
     }
 

@@ -64,7 +64,8 @@ public final class RuntimeDecider<W> implements Decider<W> {
                         ? Verdict.YES
                         : new Verdict.No(
                                 Verdict.Reason.CONSTRAINT,
-                                "agent %s has no working runtime '%s' (see moor agents)".formatted(offer.label(), name));
+                                "agent %s has no working runtime '%s' (see moor agents)"
+                                        .formatted(offer.label(), name));
             }
         }
         boolean image = hasImage.test(work);

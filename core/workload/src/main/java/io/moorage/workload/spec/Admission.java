@@ -47,7 +47,9 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
      * @since 0.6
      */
     public static Optional<String> runtimeViolation(Requester caller, TaskSpec spec, Optional<TaskSpec> stored) {
-        return spec.options().runtime().flatMap(any -> RuntimeField.violation(caller, spec, stored, sampleTask(spec)))
+        return spec.options()
+                .runtime()
+                .flatMap(any -> RuntimeField.violation(caller, spec, stored, sampleTask(spec)))
                 .or(() -> PrepareField.violation(caller, spec, stored));
     }
 

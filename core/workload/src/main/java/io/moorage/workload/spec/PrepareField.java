@@ -22,7 +22,8 @@ final class PrepareField {
 
     static List<TaskStep> read(Values task) {
         return task.object(FIELD.name()).stream()
-                .flatMap(steps -> steps.json().propertyStream()
+                .flatMap(steps -> steps.json()
+                        .propertyStream()
                         .map(entry -> new TaskStep(entry.getKey(), steps.textByName(entry.getKey()))))
                 .sorted(Comparator.comparing(TaskStep::name))
                 .toList();
@@ -35,10 +36,13 @@ final class PrepareField {
     /** Returns why a specification cannot have its steps. An unchanged one stays valid while no agent has it. */
     static Optional<String> violation(Requester caller, TaskSpec spec, Optional<TaskSpec> stored) {
         return spec.options().steps().stream()
-                .filter(step -> stored.stream().noneMatch(old -> old.options().steps().contains(step)))
-                .flatMap(step -> caller.runtimes()
+                .filter(step ->
+                        stored.stream().noneMatch(old -> old.options().steps().contains(step)))
+                .flatMap(step -> caller
+                        .runtimes()
                         .flatMap(step::problemAmong)
-                        .map(cause -> "Cannot use step '%.64s': %s. Correct the field 'prepare'.".formatted(step.name(), cause))
+                        .map(cause -> "Cannot use step '%.64s': %s. Correct the field 'prepare'."
+                                .formatted(step.name(), cause))
                         .stream())
                 .findFirst();
     }

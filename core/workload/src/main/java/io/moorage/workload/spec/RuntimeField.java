@@ -65,6 +65,7 @@ public final class RuntimeField {
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));
-        return Optional.of(start + "no agent has it. Choose one of %s, or install its plugin on an agent.".formatted(names));
+        return Optional.of(
+                start + "no agent has it. Choose one of %s, or install its plugin on an agent.".formatted(names));
     }
 }

@@ -75,7 +75,11 @@ public final class TaskFields {
                             SpecLimits.GPUS_MAX,
                             "The GPUs of each task: a whole number, or a share of one from 0.001.")
                     .byDefault(0),
-            Field.number("resources", 0, SpecLimits.AMOUNT_MAX, "The amounts of custom resources by name. For a set or range, the number of items.")
+            Field.number(
+                            "resources",
+                            0,
+                            SpecLimits.AMOUNT_MAX,
+                            "The amounts of custom resources by name. For a set or range, the number of items.")
                     .map("NAME", SpecLimits.RESOURCES_MAX),
             Field.text("env", "Environment variables by name. A value is text, or {secret: NAME}.")
                     .or(Field.object(

@@ -106,25 +106,69 @@ public record TaskOptions(
     /** Returns a copy with another submitter. */
     public TaskOptions withSubmitter(Optional<String> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, models, other, confinement, runtime, steps);
+                outputs,
+                notifications,
+                stopTimeout,
+                origin,
+                token,
+                mounts,
+                python,
+                models,
+                other,
+                confinement,
+                runtime,
+                steps);
     }
 
     /** Returns a copy with another confinement. */
     public TaskOptions withConfinement(Confinement other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, other, runtime, steps);
+                outputs,
+                notifications,
+                stopTimeout,
+                origin,
+                token,
+                mounts,
+                python,
+                models,
+                submitter,
+                other,
+                runtime,
+                steps);
     }
 
     /** Returns a copy with other steps. */
     public TaskOptions withSteps(List<TaskStep> others) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, confinement, runtime, others);
+                outputs,
+                notifications,
+                stopTimeout,
+                origin,
+                token,
+                mounts,
+                python,
+                models,
+                submitter,
+                confinement,
+                runtime,
+                others);
     }
 
     /** Returns a copy with another runtime. */
     public TaskOptions withRuntime(Optional<String> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, models, submitter, confinement, other, steps);
+                outputs,
+                notifications,
+                stopTimeout,
+                origin,
+                token,
+                mounts,
+                python,
+                models,
+                submitter,
+                confinement,
+                other,
+                steps);
     }
 
     /** Returns the runtime if it is a plugin's. The image decides between the built-in ones. */
@@ -151,31 +195,86 @@ public record TaskOptions(
     /** Returns a copy with other notifications, such as those of the workload for one of its parts. */
     public TaskOptions withNotifications(Optional<NotifySpec> other) {
         return new TaskOptions(
-                outputs, other, stopTimeout, origin, token, mounts, python, models, submitter, confinement, runtime, steps);
+                outputs,
+                other,
+                stopTimeout,
+                origin,
+                token,
+                mounts,
+                python,
+                models,
+                submitter,
+                confinement,
+                runtime,
+                steps);
     }
 
     /** Returns a copy with another origin. */
     public TaskOptions withOrigin(Optional<Origin> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, other, token, mounts, python, models, submitter, confinement, runtime, steps);
+                outputs,
+                notifications,
+                stopTimeout,
+                other,
+                token,
+                mounts,
+                python,
+                models,
+                submitter,
+                confinement,
+                runtime,
+                steps);
     }
 
     /** Returns a copy with other named volumes. */
     public TaskOptions withMounts(List<NamedMount> others) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, others, python, models, submitter, confinement, runtime, steps);
+                outputs,
+                notifications,
+                stopTimeout,
+                origin,
+                token,
+                others,
+                python,
+                models,
+                submitter,
+                confinement,
+                runtime,
+                steps);
     }
 
     /** Returns a copy with another Python environment. */
     public TaskOptions withPython(Optional<PythonSpec> other) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, other, models, submitter, confinement, runtime, steps);
+                outputs,
+                notifications,
+                stopTimeout,
+                origin,
+                token,
+                mounts,
+                other,
+                models,
+                submitter,
+                confinement,
+                runtime,
+                steps);
     }
 
     /** Returns a copy with other models. */
     public TaskOptions withModels(List<ModelSpec> others) {
         return new TaskOptions(
-                outputs, notifications, stopTimeout, origin, token, mounts, python, others, submitter, confinement, runtime, steps);
+                outputs,
+                notifications,
+                stopTimeout,
+                origin,
+                token,
+                mounts,
+                python,
+                others,
+                submitter,
+                confinement,
+                runtime,
+                steps);
     }
 
     static TaskOptions read(Values task) {
@@ -190,7 +289,8 @@ public record TaskOptions(
                 ModelSpec.read(task),
                 Optional.empty(),
                 Confinement.read(task),
-                RuntimeField.read(task), PrepareField.read(task));
+                RuntimeField.read(task),
+                PrepareField.read(task));
     }
 
     void write(ObjectNode task) {

@@ -254,7 +254,8 @@ public record TaskSpec(
                 options().pluginRuntime().orElse(image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS);
         var needed = options().python().isPresent() ? List.of(runtime, RuntimeStatus.PYTHON) : List.of(runtime);
         if (!options().steps().isEmpty()) {
-            needed = Stream.concat(options().steps().stream().map(TaskStep::advertised), needed.stream()).toList();
+            needed = Stream.concat(options().steps().stream().map(TaskStep::advertised), needed.stream())
+                    .toList();
         }
         return PortFilter.isRequested(env)
                 ? Stream.concat(needed.stream(), Stream.of(RuntimeStatus.PORT_FILTER))

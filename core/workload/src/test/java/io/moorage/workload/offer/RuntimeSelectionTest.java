@@ -26,10 +26,7 @@ class RuntimeSelectionTest {
             new RuntimeStatus("safe", true, "", List.of("confinement", "image", "own-network", "user")));
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             pods    | app | false |
             docker  | app | true  |
             process |     | false |
@@ -42,7 +39,8 @@ class RuntimeSelectionTest {
             pods    | app | true  | runtime 'pods' cannot confine the tasks of teams
             """)
     void shouldAdmitOnlyARuntimeThatCanRunTheTask(String runtime, String image, boolean team, String rejection) {
-        var caller = Requester.of(team ? List.of(new Role("shop")) : List.of(), LaunchPolicy.NONE).withRuntimes(KNOWN);
+        var caller = Requester.of(team ? List.of(new Role("shop")) : List.of(), LaunchPolicy.NONE)
+                .withRuntimes(KNOWN);
 
         var admission = Admission.of(caller, spec(runtime, image), Optional.empty());
 
@@ -57,7 +55,9 @@ class RuntimeSelectionTest {
     void shouldLetAnUpdateKeepARuntimeWhoseAgentsAreAway() {
         var spec = spec("pods", "app");
 
-        assertThat(Admission.of(Requester.UNRESTRICTED.withRuntimes(List.of()), spec, Optional.of(spec)).rejection()).isEmpty();
+        assertThat(Admission.of(Requester.UNRESTRICTED.withRuntimes(List.of()), spec, Optional.of(spec))
+                        .rejection())
+                .isEmpty();
     }
 
     @Test
@@ -85,8 +85,10 @@ class RuntimeSelectionTest {
                 List.of(),
                 List.of("pods"));
 
-        assertThat(decider.decide(spec("pods", "app"), Agents.agent(withoutDocker))).isEqualTo(Verdict.YES);
-        assertThat(decider.decide(spec("pods", "app"), Agents.agent(any)).toString()).contains("has no working runtime 'pods'");
+        assertThat(decider.decide(spec("pods", "app"), Agents.agent(withoutDocker)))
+                .isEqualTo(Verdict.YES);
+        assertThat(decider.decide(spec("pods", "app"), Agents.agent(any)).toString())
+                .contains("has no working runtime 'pods'");
     }
 
     private static TaskSpec spec(String runtime, String image) {

@@ -43,7 +43,8 @@ class PodmanRuntimeTest extends ContainerizerContract {
     @AfterAll
     static void deleteStore() throws IOException {
         try {
-            assertThat(store.run("$PODMAN ps --all --quiet; $PODMAN secret ls --format '{{.Name}}'")).isEmpty();
+            assertThat(store.run("$PODMAN ps --all --quiet; $PODMAN secret ls --format '{{.Name}}'"))
+                    .isEmpty();
         } finally {
             store.close();
         }
@@ -59,7 +60,8 @@ class PodmanRuntimeTest extends ContainerizerContract {
 
     @Override
     protected Optional<ContainerInfo> container() {
-        return Optional.of(new ContainerInfo(image, ContainerInfo.Network.HOST, List.of(), List.of(), parameters, false, false));
+        return Optional.of(
+                new ContainerInfo(image, ContainerInfo.Network.HOST, List.of(), List.of(), parameters, false, false));
     }
 
     /** The kernel shields the first process of a container from its own signals. */
@@ -71,12 +73,17 @@ class PodmanRuntimeTest extends ContainerizerContract {
     @Override
     protected void endAll(List<ContainerConfig> all) {
         all.forEach(config -> containerizer.remove(config.containerId()));
-        Await.until("every container is removed", () -> Path.of(context().stateDirectory()).toFile().list().length == 0);
+        Await.until(
+                "every container is removed",
+                () -> Path.of(context().stateDirectory()).toFile().list().length == 0);
     }
 
     @Test
     void shouldReportAContainerThatExceedsItsMemory() {
-        var task = config(CommandInfo.shell("exec dd if=/dev/zero of=/dev/null bs=64M count=1", Map.of()), path(), Resources.of(0.1, 16, 0));
+        var task = config(
+                CommandInfo.shell("exec dd if=/dev/zero of=/dev/null bs=64M count=1", Map.of()),
+                path(),
+                Resources.of(0.1, 16, 0));
 
         containerizer.launch(task);
 
@@ -88,7 +95,8 @@ class PodmanRuntimeTest extends ContainerizerContract {
         parameters.add(new Parameter("user", "1234"));
         var environment = path();
         environment.put("KEY", "a,b\n c");
-        var task = config(CommandInfo.shell("echo \"$(id -u) $KEY\" >made", Map.of()), environment, Resources.of(0.1, 32, 0));
+        var task = config(
+                CommandInfo.shell("echo \"$(id -u) $KEY\" >made", Map.of()), environment, Resources.of(0.1, 32, 0));
 
         containerizer.launch(task);
 
@@ -105,14 +113,19 @@ class PodmanRuntimeTest extends ContainerizerContract {
         containerizer.close();
         go(task);
 
-        Await.until("the output is complete", () -> Files.readString(Path.of(task.sandbox(), "stdout")).equals("before\nafter\n"));
+        Await.until(
+                "the output is complete",
+                () -> Files.readString(Path.of(task.sandbox(), "stdout")).equals("before\nafter\n"));
     }
 
     @Test
     void shouldNotInventAnExitCodeWhenConmonWasKilled() throws IOException {
         var task = shell("while [ ! -e go ]; do sleep 0.02; done");
         containerizer.launch(task);
-        var conmon = ProcessHandle.of(events.started(task.containerId()).pid()).orElseThrow().parent().orElseThrow();
+        var conmon = ProcessHandle.of(events.started(task.containerId()).pid())
+                .orElseThrow()
+                .parent()
+                .orElseThrow();
         assertThat(conmon.info().command().orElseThrow()).endsWith("/conmon");
 
         conmon.destroyForcibly();
@@ -133,7 +146,8 @@ class PodmanRuntimeTest extends ContainerizerContract {
                 containerizer.signal(hanging.containerId(), SIGTERM);
                 assertThat(events.exited(hanging.containerId()).exit()).isEqualTo(new ExitStatus.Signalled(SIGTERM));
             }
-            assertThat(events.progressOf(hanging.containerId())).containsExactly("Pulling image '%s'.".formatted(image));
+            assertThat(events.progressOf(hanging.containerId()))
+                    .containsExactly("Pulling image '%s'.".formatted(image));
         }
         image = "NOT VALID";
         var invalid = shell("true");

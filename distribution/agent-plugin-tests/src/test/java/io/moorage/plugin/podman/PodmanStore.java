@@ -24,16 +24,20 @@ public final class PodmanStore implements AutoCloseable {
 
     /** Returns the plugin's setting {@code options}. */
     public String options() {
-        return "--root=%s/root,--runroot=%1$s/run,--storage-driver=vfs,--runtime=runc,--cgroup-manager=cgroupfs".formatted(home);
+        return "--root=%s/root,--runroot=%1$s/run,--storage-driver=vfs,--runtime=runc,--cgroup-manager=cgroupfs"
+                .formatted(home);
     }
 
     /** Runs a script that must succeed, in which {@code $PODMAN} uses this storage. */
     public String run(String script) throws IOException {
-        var builder = new ProcessBuilder("sh", "-ec", script).directory(home.toFile()).redirectErrorStream(true);
+        var builder =
+                new ProcessBuilder("sh", "-ec", script).directory(home.toFile()).redirectErrorStream(true);
         builder.environment().put("PODMAN", "podman " + options().replace(',', ' '));
         var process = builder.start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.onExit().join().exitValue()).as("%s%n%s", script, output).isZero();
+        assertThat(process.onExit().join().exitValue())
+                .as("%s%n%s", script, output)
+                .isZero();
         return output.strip();
     }
 

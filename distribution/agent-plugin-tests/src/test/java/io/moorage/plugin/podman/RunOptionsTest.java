@@ -36,7 +36,10 @@ class RunOptionsTest {
 
     @Test
     void shouldNotTakeAContainerThatARebootEndedForASuccess() throws IOException {
-        assertThat(ContainerState.parse("false,false,0,true,0,false,15,", false).exit()).isEqualTo(new ExitStatus.Unknown());
-        assertThat(ContainerState.parse("false,false,0,false,0,false,15,", false).exit()).isEqualTo(new ExitStatus.Exited(0));
+        assertThat(ContainerState.parse("false,false,0,true,0,false,15,", false).exit())
+                .isEqualTo(new ExitStatus.Unknown());
+        assertThat(ContainerState.parse("false,false,0,false,0,false,15,", false)
+                        .exit())
+                .isEqualTo(new ExitStatus.Exited(0));
     }
 }

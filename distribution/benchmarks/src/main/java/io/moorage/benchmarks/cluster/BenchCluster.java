@@ -5,9 +5,9 @@ import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.client.Invocation;
 import io.moorage.codec.DiskFiles;
 import io.moorage.server.agent.RuntimeChoice;
 import io.moorage.server.process.StartCache;
@@ -176,8 +176,8 @@ public final class BenchCluster implements AutoCloseable {
         }
         var printed = new ByteArrayOutputStream();
         var stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        var quiet = new Invocation(
-                stream, stream, environment, invocation.home(), invocation.clock(), List.of(arguments));
+        var quiet =
+                new Invocation(stream, stream, environment, invocation.home(), invocation.clock(), List.of(arguments));
         int code = Moor.run(quiet, arguments);
         if (code != 0) {
             throw FailedException.refused(

@@ -2,8 +2,8 @@ package io.moorage.benchmarks.cluster;
 
 import io.moorage.benchmarks.report.ProcessFigures;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.codec.DiskFiles;
 import io.moorage.server.process.Background;
 import java.io.IOException;

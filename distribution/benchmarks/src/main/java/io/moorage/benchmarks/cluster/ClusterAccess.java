@@ -3,10 +3,10 @@ package io.moorage.benchmarks.cluster;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.Credential;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Invocation;
 import io.moorage.protocol.api.TokenApi;
 import io.moorage.server.tokens.OwnerToken;
 import io.moorage.trust.Authority;
@@ -100,8 +100,7 @@ final class ClusterAccess {
         var created = request.read(owner.send(request).orFail("Cannot create a token.", "Run the benchmark again."));
         token = Optional.of(created.token());
         // Saved for the whole cluster, because a restart changes the port.
-        Credential.save(
-                MasterSearch.find(Optional.of(owner.address().url()), invocation), created.token(), invocation);
+        Credential.save(MasterSearch.find(Optional.of(owner.address().url()), invocation), created.token(), invocation);
     }
 
     synchronized MasterClient client(int port) {

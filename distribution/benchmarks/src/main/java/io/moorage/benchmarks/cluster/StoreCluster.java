@@ -2,8 +2,8 @@ package io.moorage.benchmarks.cluster;
 
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Credential;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.nio.file.Files;

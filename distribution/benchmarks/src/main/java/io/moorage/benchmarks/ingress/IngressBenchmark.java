@@ -110,8 +110,8 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
         var flags = System.getProperty(PROXY_FLAGS, "").lines().toList();
         report.put("proxyFlags", String.join(" ", flags));
         report.put("proxyTls", OpenSsl.isAvailable() ? OpenSsl.versionString() : "JDK"); // It has this class path.
-        var process = started(Background.start(
-                master.invocation(), flags, List.of(arguments.split(" ", -1)), servers.log("proxy")));
+        var process = started(
+                Background.start(master.invocation(), flags, List.of(arguments.split(" ", -1)), servers.log("proxy")));
         awaitPort("proxy", process, http);
         return new Proxy("proxy", process, http, https);
     }

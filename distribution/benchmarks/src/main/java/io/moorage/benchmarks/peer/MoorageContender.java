@@ -2,10 +2,10 @@ package io.moorage.benchmarks.peer;
 
 import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchMaster;
+import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
-import io.moorage.cli.client.Invocation;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.moorage.benchmarks.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.text.Table;
 import java.lang.management.ManagementFactory;

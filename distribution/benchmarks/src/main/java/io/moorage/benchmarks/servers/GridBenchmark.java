@@ -53,8 +53,7 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
         var ports = List.of(BenchMaster.freePort(), BenchMaster.freePort(), BenchMaster.freePort());
         var options = List.of(
                 "--masters", ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
-        try (var first = BenchMaster.launch(
-                        data.map(dir -> dir.resolve("1")), invocation, tls, ports.get(0), options);
+        try (var first = BenchMaster.launch(data.map(dir -> dir.resolve("1")), invocation, tls, ports.get(0), options);
                 var second = first.launchAnother(data.map(dir -> dir.resolve("2")), ports.get(1), options);
                 var third = first.launchAnother(data.map(dir -> dir.resolve("3")), ports.get(2), options)) {
             var client = first.endpoint().newClient();

@@ -36,7 +36,8 @@ public final class DockerBenchmark {
         docker.makeImage(cluster.folder());
         String name = docker.name();
         if (name.equals("podman")) {
-            cluster.moor("plugin", "install", name, "--set", "options=" + String.join(",", DockerCommand.PODMAN_OPTIONS));
+            cluster.moor(
+                    "plugin", "install", name, "--set", "options=" + String.join(",", DockerCommand.PODMAN_OPTIONS));
             awaitRuntime(name);
         }
         report.put(name, docker.version());
@@ -53,7 +54,10 @@ public final class DockerBenchmark {
         report.latency(name, "PUT to TASK_RUNNING, container", ours, Commits.of(apps.master()));
         report.latency(name + "Run", name + " run -d", plain);
         report.single(
-                name + "Ratio", "ratio of Moorage to %s run, p50".formatted(name), ours.quantile(0.5) / plain.quantile(0.5), "");
+                name + "Ratio",
+                "ratio of Moorage to %s run, p50".formatted(name),
+                ours.quantile(0.5) / plain.quantile(0.5),
+                "");
     }
 
     /** The master learns of a runtime a moment after its installation. */

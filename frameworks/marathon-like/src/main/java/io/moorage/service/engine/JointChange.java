@@ -295,7 +295,9 @@ final class JointChange {
                         : admission.spec());
         DefinitionRules.policy(turn.caller(), admitted).ifPresent(this::refuse);
         admitted.tasks().stream()
-                .flatMap(task -> Admission.runtimeViolation(turn.caller(), task.spec(), stored.map(AppDefinition::spec)).stream())
+                .flatMap(task ->
+                        Admission.runtimeViolation(turn.caller(), task.spec(), stored.map(AppDefinition::spec))
+                                .stream())
                 .findFirst()
                 .ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
         var role = admitted.roles().role();

@@ -50,7 +50,8 @@ final class Preparations {
     /** Takes any status of a task, and returns whether it began, continued or ended a preparation. */
     boolean reported(AppId id, TaskStatus status, Instant now) {
         var report = Optional.of(new Report(status.message(), now.plus(REPORT_COVERS)))
-                .filter(any -> TaskPreparation.isReport(status) && !status.message().startsWith(SECRETS));
+                .filter(any ->
+                        TaskPreparation.isReport(status) && !status.message().startsWith(SECRETS));
         var known = apps.get(id);
         // A reconciliation repeats the state without the agent's message.
         boolean repeated = status.source() == StatusSource.MASTER

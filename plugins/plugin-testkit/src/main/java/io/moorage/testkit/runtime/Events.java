@@ -58,8 +58,7 @@ public final class Events implements ContainerListener {
             }
             long leftMillis = (until - System.nanoTime()) / 1_000_000;
             if (leftMillis <= 0 || of(id).stream().anyMatch(ContainerEvent.Failed.class::isInstance)) {
-                throw new AssertionError(
-                        "No %s of %s, but %s".formatted(kind.getSimpleName(), id, of(id)));
+                throw new AssertionError("No %s of %s, but %s".formatted(kind.getSimpleName(), id, of(id)));
             }
             try {
                 wait(leftMillis);

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 final class ContainerSignals {
     private static final int SIGKILL = 9;
     private static final int SIGTERM = 15;
-    private static final Map<Integer, String> NAMES = Map.of(1, "HUP", 2, "INT", 3, "QUIT", 10, "USR1", 12, "USR2", 15, "TERM");
+    private static final Map<Integer, String> NAMES =
+            Map.of(1, "HUP", 2, "INT", 3, "QUIT", 10, "USR1", 12, "USR2", 15, "TERM");
 
     /** The kernel kills all processes when the first exits, so the shell waits for the others. */
     private static final String HANDLER =
@@ -40,7 +41,8 @@ final class ContainerSignals {
             first.destroyForcibly();
             return;
         }
-        boolean replaced = signal == SIGTERM && config.settings().image().stopSignal() && !stopSignal.matches("|15|(SIG)?TERM");
+        boolean replaced =
+                signal == SIGTERM && config.settings().image().stopSignal() && !stopSignal.matches("|15|(SIG)?TERM");
         var name = replaced ? stopSignal.replaceFirst("^SIG", "") : Integer.toString(signal);
         boolean all = signal == SIGTERM && !replaced && stopsAll(config);
         Podman.inBackground(
@@ -50,7 +52,8 @@ final class ContainerSignals {
 
     /** Signals the program that a shell command runs, unless the command traps the signal. */
     static void sendToMain(ProcessHandle first, CommandInfo command, int signal) throws IOException {
-        var trap = "(?is).*\\btrap\\s.*\\s(%d|(SIG)?%s)([\\s;&)].*)?".formatted(signal, NAMES.getOrDefault(signal, "WINCH"));
+        var trap = "(?is).*\\btrap\\s.*\\s(%d|(SIG)?%s)([\\s;&)].*)?"
+                .formatted(signal, NAMES.getOrDefault(signal, "WINCH"));
         var main = first;
         if (command.shell() && !command.value().matches(trap)) {
             // Subshells have the command line of the shell.

@@ -42,7 +42,9 @@ record ContainerState(boolean started, boolean running, long pid, ExitStatus exi
         if (Boolean.parseBoolean(fields[3]) || code < 0) {
             exit = new ExitStatus.Unknown();
         } else {
-            exit = code != 0 && (outOfMemory || Boolean.parseBoolean(fields[5])) ? new ExitStatus.OutOfMemory() : new ExitStatus.Exited(code);
+            exit = code != 0 && (outOfMemory || Boolean.parseBoolean(fields[5]))
+                    ? new ExitStatus.OutOfMemory()
+                    : new ExitStatus.Exited(code);
         }
         return new ContainerState(
                 !Boolean.parseBoolean(fields[0]),
@@ -59,11 +61,14 @@ record ContainerState(boolean started, boolean running, long pid, ExitStatus exi
             return new ContainerEvent.Exited(
                     id, new ExitStatus.Signalled(sentSignal), "Container terminated with signal " + sentSignal);
         }
-        return new ContainerEvent.Exited(id, exit, switch (exit) {
-            case ExitStatus.Exited exited -> "Container exited with status " + exited.code();
-            case ExitStatus.OutOfMemory killed ->
-                "Killed by the kernel for exceeding the memory limit. Increase 'mem' or reduce memory usage.";
-            default -> "Podman did not record how the container ended.";
-        });
+        return new ContainerEvent.Exited(
+                id,
+                exit,
+                switch (exit) {
+                    case ExitStatus.Exited exited -> "Container exited with status " + exited.code();
+                    case ExitStatus.OutOfMemory killed ->
+                        "Killed by the kernel for exceeding the memory limit. Increase 'mem' or reduce memory usage.";
+                    default -> "Podman did not record how the container ended.";
+                });
     }
 }

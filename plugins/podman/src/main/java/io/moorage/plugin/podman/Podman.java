@@ -63,7 +63,8 @@ final class Podman {
     /** Returns a name that no other agent of this host uses. */
     String nameOf(ContainerId id) {
         return "moorage-"
-                + UUID.nameUUIDFromBytes((context.stateDirectory() + "/" + id.value()).getBytes(StandardCharsets.UTF_8));
+                + UUID.nameUUIDFromBytes(
+                        (context.stateDirectory() + "/" + id.value()).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the directory of a container, which only root can read. */
@@ -137,7 +138,10 @@ final class Podman {
     }
 
     static String lastLine(String errors) {
-        return errors.strip().lines().reduce("Podman failed", (earlier, later) -> later).replaceFirst("^Error: ", "");
+        return errors.strip()
+                .lines()
+                .reduce("Podman failed", (earlier, later) -> later)
+                .replaceFirst("^Error: ", "");
     }
 
     private static CompletableFuture<String> read(InputStream stream) {
@@ -172,7 +176,10 @@ final class Podman {
             for (var file : list(directory)) {
                 if (file.endsWith(SECRET_SUFFIX)) {
                     // It is missing if the agent stopped before it was created.
-                    await(builder(List.of("secret", "rm", file.replace(SECRET_SUFFIX, ""))).start(), COMMAND_TIMEOUT);
+                    await(
+                            builder(List.of("secret", "rm", file.replace(SECRET_SUFFIX, "")))
+                                    .start(),
+                            COMMAND_TIMEOUT);
                 }
                 Files.deleteIfExists(directory.resolve(file));
             }

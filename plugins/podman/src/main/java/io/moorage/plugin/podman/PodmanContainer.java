@@ -74,8 +74,7 @@ final class PodmanContainer {
     }
 
     private void follow(Runnable work) {
-        finished = CompletableFuture.runAsync(
-                work, Thread.ofPlatform().daemon().name("podman-container")::start);
+        finished = CompletableFuture.runAsync(work, Thread.ofPlatform().daemon().name("podman-container")::start);
     }
 
     /** Removes the container once its thread has ended, which could otherwise still create it. */
@@ -171,7 +170,9 @@ final class PodmanContainer {
             try {
                 return ContainerState.read(podman, name);
             } catch (IOException e) {
-                LOG.log(System.Logger.Level.WARNING, "Cannot inspect container '%s': %s.".formatted(name, e.getMessage()));
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Cannot inspect container '%s': %s.".formatted(name, e.getMessage()));
                 LockSupport.parkNanos(RETRY.toNanos());
             }
         }

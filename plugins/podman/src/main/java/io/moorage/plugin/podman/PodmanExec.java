@@ -39,7 +39,12 @@ final class PodmanExec implements ExecProcess {
         terminal = request.terminal().isPresent();
         variables = podman.directoryOf(container).resolve("exec-" + id);
         var arguments = new ArrayList<>(List.of(
-                "exec", "--interactive", "--detach-keys=", "--tty=" + terminal, "--env-file=" + variables, "--env=" + marker));
+                "exec",
+                "--interactive",
+                "--detach-keys=",
+                "--tty=" + terminal,
+                "--env-file=" + variables,
+                "--env=" + marker));
         RunOptions.writeVariables(request.environment(), variables)
                 .forEach((name, value) -> arguments.add("--env=" + name + "=" + value));
         arguments.add(container);
@@ -63,7 +68,8 @@ final class PodmanExec implements ExecProcess {
         long deadline = System.nanoTime() + START_MAX.toNanos();
         while (command.isEmpty() && client.isAlive() && System.nanoTime() - deadline < 0) {
             command = marked().filter(process -> process.parent()
-                            .filter(parent -> ContainerSignals.read(parent, "comm").startsWith("conmon"))
+                            .filter(parent ->
+                                    ContainerSignals.read(parent, "comm").startsWith("conmon"))
                             .isPresent())
                     .findFirst();
             LockSupport.parkNanos(command.isEmpty() ? POLL.toNanos() : 0);
@@ -85,7 +91,9 @@ final class PodmanExec implements ExecProcess {
             copy(client.getInputStream(), stdout);
             errors.join();
             int code = client.onExit().join().exitValue();
-            return sentSignal != 0 && code == 128 + sentSignal ? new ExitStatus.Signalled(sentSignal) : new ExitStatus.Exited(code);
+            return sentSignal != 0 && code == 128 + sentSignal
+                    ? new ExitStatus.Signalled(sentSignal)
+                    : new ExitStatus.Exited(code);
         } finally {
             marked().forEach(ProcessHandle::destroyForcibly);
             client.destroy();
@@ -119,16 +127,17 @@ final class PodmanExec implements ExecProcess {
     @Override
     public void resize(TerminalSize size) {
         if (terminal) {
-            command().ifPresent(process -> quietly(() -> Podman.output(
-                    new ProcessBuilder(
-                                    "stty",
-                                    "--file=/proc/%d/fd/0".formatted(process.pid()),
-                                    "rows",
-                                    String.valueOf(size.rows()),
-                                    "columns",
-                                    String.valueOf(size.columns()))
-                            .start(),
-                    RESIZE_MAX)));
+            command()
+                    .ifPresent(process -> quietly(() -> Podman.output(
+                            new ProcessBuilder(
+                                            "stty",
+                                            "--file=/proc/%d/fd/0".formatted(process.pid()),
+                                            "rows",
+                                            String.valueOf(size.rows()),
+                                            "columns",
+                                            String.valueOf(size.columns()))
+                                    .start(),
+                            RESIZE_MAX)));
         }
     }
 

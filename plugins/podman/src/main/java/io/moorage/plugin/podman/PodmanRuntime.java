@@ -61,7 +61,10 @@ public final class PodmanRuntime implements Containerizer, Configurable {
     public Set<String> features() {
         var features = new HashSet<>(RunOptions.PARAMETERS);
         features.addAll(List.of(
-                RuntimeFeatures.IMAGE, RuntimeFeatures.MOUNTS, RuntimeFeatures.OWN_NETWORK, RuntimeFeatures.PRIVILEGED));
+                RuntimeFeatures.IMAGE,
+                RuntimeFeatures.MOUNTS,
+                RuntimeFeatures.OWN_NETWORK,
+                RuntimeFeatures.PRIVILEGED));
         return features;
     }
 
@@ -78,7 +81,8 @@ public final class PodmanRuntime implements Containerizer, Configurable {
             }
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("Cannot run Podman: %s. Check that the package podman is installed.".formatted(e.getMessage()));
+            return Optional.of(
+                    "Cannot run Podman: %s. Check that the package podman is installed.".formatted(e.getMessage()));
         }
     }
 

@@ -67,7 +67,8 @@ record RunOptions(Podman podman, ContainerConfig config) {
                 "--network=" + info.network().name().toLowerCase(Locale.ROOT),
                 "--env-file=" + variables));
         for (var variable : writeVariables(config.environment(), variables).entrySet()) {
-            all.add("--secret=%s,type=env,target=%s".formatted(podman.createSecret(name, variable.getValue()), variable.getKey()));
+            all.add("--secret=%s,type=env,target=%s"
+                    .formatted(podman.createSecret(name, variable.getValue()), variable.getKey()));
         }
         all.addAll(limits(Limits.of(config.task())));
         all.addAll(ulimits());
@@ -75,10 +76,15 @@ record RunOptions(Podman podman, ContainerConfig config) {
         var ip = podman.agentIp().contains(":") ? "[" + podman.agentIp() + "]" : podman.agentIp();
         for (var port : config.portMappings()) {
             all.add("--publish=%s:%d:%d/%s"
-                    .formatted(ip, port.hostPort(), port.containerPort(), port.protocol().equalsIgnoreCase("udp") ? "udp" : "tcp"));
+                    .formatted(
+                            ip,
+                            port.hostPort(),
+                            port.containerPort(),
+                            port.protocol().equalsIgnoreCase("udp") ? "udp" : "tcp"));
         }
         var command = config.task().command();
-        if (command.uris().stream().anyMatch(uri -> uri.bundle().isPresent() && uri.outputFile().isEmpty())) {
+        if (command.uris().stream()
+                .anyMatch(uri -> uri.bundle().isPresent() && uri.outputFile().isEmpty())) {
             all.add("--workdir=" + sandbox());
         }
         if (command.shell()) {
@@ -117,7 +123,8 @@ record RunOptions(Podman podman, ContainerConfig config) {
         var options = new ArrayList<String>();
         limits.cpuShares().ifPresent(shares -> options.add("--cpu-shares=" + Math.min(shares, 262_144)));
         limits.cpuThousandths()
-                .ifPresent(thousandths -> options.addAll(List.of("--cpu-period=100000", "--cpu-quota=" + thousandths * 100)));
+                .ifPresent(thousandths ->
+                        options.addAll(List.of("--cpu-period=100000", "--cpu-quota=" + thousandths * 100)));
         limits.memBytes().ifPresent(bytes -> {
             long enough = Math.max(MEM_BYTES_MIN, bytes);
             options.addAll(List.of("--memory=" + enough, "--memory-swap=" + enough));
@@ -129,13 +136,16 @@ record RunOptions(Podman podman, ContainerConfig config) {
     private static List<String> ulimits() throws IOException {
         var names = Map.of("open files", "nofile", "processes", "nproc");
         // Podman lowers its own limit of processes to this.
-        long pids = Long.parseLong(Files.readAllLines(Path.of("/proc/sys/kernel/pid_max")).getFirst());
+        long pids = Long.parseLong(
+                Files.readAllLines(Path.of("/proc/sys/kernel/pid_max")).getFirst());
         var ceilings = Map.of("open files", ULIMIT_MAX, "processes", pids);
         return Pattern.compile("Max (open files|processes) +\\w+ +(\\d+)")
                 .matcher(Files.readString(Path.of("/proc/self/limits")))
                 .results()
                 .map(row -> "--ulimit=%s=%d:%2$d"
-                        .formatted(names.get(row.group(1)), Math.min(ceilings.getOrDefault(row.group(1), pids), Long.parseLong(row.group(2)))))
+                        .formatted(
+                                names.get(row.group(1)),
+                                Math.min(ceilings.getOrDefault(row.group(1), pids), Long.parseLong(row.group(2)))))
                 .toList();
     }
 
@@ -143,7 +153,8 @@ record RunOptions(Podman podman, ContainerConfig config) {
     private List<String> mounts(ContainerInfo info) {
         var mounts = new ArrayList<>(List.of(bind(config.sandbox(), "", ",U=true")));
         info.volumes()
-                .forEach(volume -> mounts.add(bind(volume.hostPath(), volume.containerPath(), volume.readOnly() ? ",ro=true" : "")));
+                .forEach(volume -> mounts.add(
+                        bind(volume.hostPath(), volume.containerPath(), volume.readOnly() ? ",ro=true" : "")));
         for (var volume : config.volumes()) {
             var files = Path.of(volume.hostPath()).toFile().list();
             var owner = files != null && files.length == 0 ? ",U=true" : "";
@@ -154,7 +165,10 @@ record RunOptions(Podman podman, ContainerConfig config) {
 
     private String bind(String source, String target, String options) {
         return "--mount=type=bind,%s,%s%s"
-                .formatted(quoted("src=" + source), quoted("dst=" + sandbox().resolve(target).normalize()), options);
+                .formatted(
+                        quoted("src=" + source),
+                        quoted("dst=" + sandbox().resolve(target).normalize()),
+                        options);
     }
 
     private static String quoted(String field) {

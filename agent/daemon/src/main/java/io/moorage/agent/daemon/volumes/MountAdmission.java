@@ -80,7 +80,8 @@ final class MountAdmission {
                 waiting, binding -> reconciler.current(binding).map(store::data));
         try {
             if (isBeingSeeded(copies) || !tasks.reserve(config)) {
-                control.report(new ContainerEvent.Progress(id, TaskPreparation.message(List.of("volumes"), "Waiting while a volume is being copied.")));
+                control.report(new ContainerEvent.Progress(
+                        id, TaskPreparation.message(List.of("volumes"), "Waiting while a volume is being copied.")));
                 return;
             }
             for (var copy : copies) {

@@ -2,8 +2,8 @@ package io.moorage.agent.runtime.docker;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.moorage.api.bundle.BundleManifest;
-import io.moorage.trust.NativeCrypto;
 import io.moorage.content.image.ImageLayout;
+import io.moorage.trust.NativeCrypto;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

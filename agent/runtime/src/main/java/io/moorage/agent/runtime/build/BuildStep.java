@@ -54,7 +54,10 @@ final class BuildStep implements LaunchStep {
             try {
                 builds.adopt(one.config());
             } catch (IOException e) {
-                LOG.warn("Cannot find the layers of build '{}': {}.", one.config().task().taskId().value(), e.getMessage());
+                LOG.warn(
+                        "Cannot find the layers of build '{}': {}.",
+                        one.config().task().taskId().value(),
+                        e.getMessage());
             }
         }
     }
@@ -117,9 +120,7 @@ final class BuildStep implements LaunchStep {
         var id = config.containerId();
         boolean full = outOfSpace.remove(id);
         if (!exited.exit().equals(new ExitStatus.Exited(0))) {
-            return full
-                    ? failure(id, "The build was killed because the agent's disk is nearly full.")
-                    : exited;
+            return full ? failure(id, "The build was killed because the agent's disk is nearly full.") : exited;
         }
         try {
             results.publish(config);

@@ -67,8 +67,9 @@ public final class ImageBuilds {
 
             @Override
             public Change prepare(StepContext context) {
-                return config ->
-                        prefersBuildah(config) ? as(config, host.roleOf(context.id()).map(RoleUser::of)) : config;
+                return config -> prefersBuildah(config)
+                        ? as(config, host.roleOf(context.id()).map(RoleUser::of))
+                        : config;
             }
 
             @Override

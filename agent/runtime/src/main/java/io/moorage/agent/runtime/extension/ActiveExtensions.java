@@ -12,7 +12,10 @@ import java.util.Optional;
  * @param failure why no container may start
  */
 record ActiveExtensions(
-        List<GuardedExtension> isolators, List<GuardedExtension> resourceTypes, List<OpenStep> steps, Optional<String> failure) {
+        List<GuardedExtension> isolators,
+        List<GuardedExtension> resourceTypes,
+        List<OpenStep> steps,
+        Optional<String> failure) {
     static ActiveExtensions of(List<LoadedExtension> all, Optional<String> failure) {
         return new ActiveExtensions(
                 all.stream()
@@ -35,7 +38,10 @@ record ActiveExtensions(
     }
 
     List<RuntimeStatus> advertisedSteps() {
-        return steps.stream().map(OpenStep::status).sorted(Comparator.comparing(RuntimeStatus::name)).toList();
+        return steps.stream()
+                .map(OpenStep::status)
+                .sorted(Comparator.comparing(RuntimeStatus::name))
+                .toList();
     }
 
     boolean isEmpty() {

@@ -25,8 +25,8 @@ record Checkpoint(
         List<String> execWrapper,
         boolean modified,
         IsolatorVariables variables) {
-    static final Checkpoint EMPTY =
-            new Checkpoint(Map.of(), "", List.of(), TaskLimits.NONE, List.of(), List.of(), false, IsolatorVariables.NONE);
+    static final Checkpoint EMPTY = new Checkpoint(
+            Map.of(), "", List.of(), TaskLimits.NONE, List.of(), List.of(), false, IsolatorVariables.NONE);
 
     Checkpoint {
         units = Map.copyOf(units);

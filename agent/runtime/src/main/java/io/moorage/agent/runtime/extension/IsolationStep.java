@@ -65,7 +65,8 @@ final class IsolationStep implements LaunchStep {
         boolean asked = context.config().hasImage() && !extensions.useIfEmpty(() -> true);
         var user = asked ? imageUser(context) : Optional.<UserIds>empty();
         try (var held = extensions.hold()) {
-            boolean installedJustNow = !asked && context.config().hasImage() && !held.active().isEmpty();
+            boolean installedJustNow =
+                    !asked && context.config().hasImage() && !held.active().isEmpty();
             plugins.prepare(container, held.active(), installedJustNow ? imageUser(context) : user);
         } catch (ExtensionException e) {
             if (e.getCause() instanceof ExecutionException thrown) {
@@ -89,12 +90,14 @@ final class IsolationStep implements LaunchStep {
 
     @Override
     public ContainerEvent.Started started(StepContext context, ContainerEvent.Started event) {
-        return call(context, (container, active) -> container.started(active, event)).orElse(event);
+        return call(context, (container, active) -> container.started(active, event))
+                .orElse(event);
     }
 
     @Override
     public ContainerConfig resize(StepContext context, ContainerConfig resized) {
-        return call(context, (container, active) -> container.resize(active, resized)).orElse(resized);
+        return call(context, (container, active) -> container.resize(active, resized))
+                .orElse(resized);
     }
 
     @Override
@@ -110,7 +113,8 @@ final class IsolationStep implements LaunchStep {
     @Override
     public ContainerEvent ended(StepContext context, ContainerEvent event) {
         try {
-            return call(context, (container, active) -> container.terminated(active, event)).orElse(event);
+            return call(context, (container, active) -> container.terminated(active, event))
+                    .orElse(event);
         } finally {
             plugins.remove(context.id());
         }

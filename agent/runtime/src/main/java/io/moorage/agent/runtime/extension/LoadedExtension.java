@@ -89,7 +89,9 @@ final class LoadedExtension {
 
     boolean conflictsWith(LoadedExtension other) {
         return guarded.name().equals(other.guarded.name())
-                && ((isIsolator() && other.isIsolator()) || (isResourceType() && other.isResourceType()) || (step.isPresent() && other.step.isPresent()));
+                && ((isIsolator() && other.isIsolator())
+                        || (isResourceType() && other.isResourceType())
+                        || (step.isPresent() && other.step.isPresent()));
     }
 
     Stream<String> problems() {

@@ -13,7 +13,8 @@ import java.util.concurrent.Semaphore;
  *
  * @param permits bounds the threads that the step can leak by ignoring interrupts
  */
-record OpenStep(GuardedExtension guarded, PreparationStep step, List<StepField> fields, Duration timeLimit, Semaphore permits) {
+record OpenStep(
+        GuardedExtension guarded, PreparationStep step, List<StepField> fields, Duration timeLimit, Semaphore permits) {
     static final int CALLS_MAX = 256;
 
     static OpenStep of(GuardedExtension guarded, PreparationStep step) throws ExtensionException {

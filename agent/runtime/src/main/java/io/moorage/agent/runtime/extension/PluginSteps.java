@@ -77,7 +77,11 @@ final class PluginSteps implements LaunchStep {
 
         @Override
         public Optional<Duration> timeLimit() {
-            return Optional.of(all.extensions.active().step(name()).map(OpenStep::timeLimit).orElse(Duration.ZERO));
+            return Optional.of(all.extensions
+                    .active()
+                    .step(name())
+                    .map(OpenStep::timeLimit)
+                    .orElse(Duration.ZERO));
         }
 
         /** A plugin that spins must not hold a carrier of virtual threads. */
@@ -95,12 +99,15 @@ final class PluginSteps implements LaunchStep {
             all.recovered.join();
             OpenStep open;
             try (var held = all.extensions.hold()) {
-                open = held.active().step(name()).orElseThrow(() -> new IOException("this agent has no step '%s'".formatted(name())));
+                open = held.active()
+                        .step(name())
+                        .orElseThrow(() -> new IOException("this agent has no step '%s'".formatted(name())));
                 all.extensions.stepUsers().put(context, context.config());
             }
             open.permits().acquire();
             try {
-                Thread.currentThread().setContextClassLoader(open.step().getClass().getClassLoader());
+                Thread.currentThread()
+                        .setContextClassLoader(open.step().getClass().getClassLoader());
                 var result = Objects.requireNonNull(open.step().prepare(task(open, context)), "the result is null");
                 result.mounts().forEach(mount -> HostVolumes.existing(Path.of(mount.hostPath())));
                 LaunchPreparation.validateVariables(result.variables());
@@ -117,8 +124,10 @@ final class PluginSteps implements LaunchStep {
                 throw new IllegalArgumentException(problem);
             });
             var values = new TreeMap<>(request.values());
-            open.fields().forEach(field -> field.defaultValue().ifPresent(value -> values.putIfAbsent(field.name(), value)));
-            Files.setPosixFilePermissions(Files.createDirectories(all.root), PosixFilePermissions.fromString("rwx------"));
+            open.fields()
+                    .forEach(field -> field.defaultValue().ifPresent(value -> values.putIfAbsent(field.name(), value)));
+            Files.setPosixFilePermissions(
+                    Files.createDirectories(all.root), PosixFilePermissions.fromString("rwx------"));
             return new PreparationStep.Task(
                     context.config(),
                     values,
@@ -133,9 +142,10 @@ final class PluginSteps implements LaunchStep {
         private static ContainerConfig apply(PreparationStep.Result result, ContainerConfig config) {
             var environment = new TreeMap<>(config.environment());
             environment.putAll(result.variables());
-            environment.replaceAll((name, value) -> config.task().command().environment().containsKey(name)
-                    ? config.environment().getOrDefault(name, value)
-                    : value);
+            environment.replaceAll(
+                    (name, value) -> config.task().command().environment().containsKey(name)
+                            ? config.environment().getOrDefault(name, value)
+                            : value);
             var volumes = result.mounts().stream()
                     .map(mount -> new ContainerInfo.Volume(mount.hostPath(), mount.containerPath(), mount.readOnly()))
                     .toList();

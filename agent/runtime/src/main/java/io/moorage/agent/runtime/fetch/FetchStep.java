@@ -23,7 +23,8 @@ public record FetchStep(Fetcher fetcher, HostUsers users) implements LaunchStep 
     }
 
     private static boolean hasInputs(ContainerConfig config) {
-        return !config.task().command().uris().isEmpty() || !TaskInputs.of(config).isEmpty();
+        return !config.task().command().uris().isEmpty()
+                || !TaskInputs.of(config).isEmpty();
     }
 
     @Override
@@ -46,7 +47,9 @@ public record FetchStep(Fetcher fetcher, HostUsers users) implements LaunchStep 
 
     @Override
     public ContainerEvent ended(StepContext context, ContainerEvent event) throws InterruptedException {
-        if (TaskOutputs.of(context.config()).isEmpty() || !(event instanceof ContainerEvent.Exited exited) || !context.wasLaunched()) {
+        if (TaskOutputs.of(context.config()).isEmpty()
+                || !(event instanceof ContainerEvent.Exited exited)
+                || !context.wasLaunched()) {
             return event;
         }
         return StepContext.onPlatformThread(

@@ -35,7 +35,8 @@ public final class ParameterConflicts {
     /** The agent needs these before isolators run. */
     private static final Set<String> ONLY_FOR_TASKS = Set.of("name", "network");
 
-    private static final Pattern MOUNT_TARGET = Pattern.compile("(?:^|,)(?:\"(?:target|dst|destination)=((?:[^\"]|\"\")*)\"|(?:target|dst|destination)=([^,]*))");
+    private static final Pattern MOUNT_TARGET = Pattern.compile(
+            "(?:^|,)(?:\"(?:target|dst|destination)=((?:[^\"]|\"\")*)\"|(?:target|dst|destination)=([^,]*))");
     private static final String ALL = "ALL";
 
     private ParameterConflicts() {}
@@ -136,7 +137,9 @@ public final class ParameterConflicts {
                 MOUNT_TARGET
                         .matcher(value)
                         .results()
-                        .map(field -> field.group(1) == null ? field.group(2) : field.group(1).replace("\"\"", "\""))
+                        .map(field -> field.group(1) == null
+                                ? field.group(2)
+                                : field.group(1).replace("\"\"", "\""))
                         .flatMap(path -> covered(path, isolation.mounts()).stream())
                         .findFirst();
             default -> Optional.empty();

@@ -101,7 +101,9 @@ final class ContainerLaunch {
             end(
                     killed.isDone()
                             ? new ContainerEvent.Exited(
-                                    id, new ExitStatus.Signalled(killed.join()), "The task was killed before it started.")
+                                    id,
+                                    new ExitStatus.Signalled(killed.join()),
+                                    "The task was killed before it started.")
                             : failure(e));
         }
     }
@@ -119,7 +121,8 @@ final class ContainerLaunch {
     }
 
     private List<StepContext> begin(List<LaunchStep> stage, ContainerConfig current) {
-        var contexts = stage.stream().map(step -> new StepContext(step, this, current)).toList();
+        var contexts =
+                stage.stream().map(step -> new StepContext(step, this, current)).toList();
         begun.addAll(contexts);
         return contexts;
     }
@@ -216,7 +219,10 @@ final class ContainerLaunch {
             if (one.result.isDone()) {
                 return endStep(one, value);
             }
-            LOG.warn("Step '{}' of container '{}' ignores its interrupt.", one.step.name(), one.id().value());
+            LOG.warn(
+                    "Step '{}' of container '{}' ignores its interrupt.",
+                    one.step.name(),
+                    one.id().value());
             var unused = one.result.whenCompleteAsync(
                     (change, failure) -> through(List.of(one), value, this::endStep), Thread::startVirtualThread);
             return value;
@@ -228,7 +234,9 @@ final class ContainerLaunch {
             return one.step.ended(one, event);
         } catch (InterruptedException e) {
             return new ContainerEvent.Exited(
-                    one.id(), new ExitStatus.Signalled(lastSignal), "The task was killed after its command had exited.");
+                    one.id(),
+                    new ExitStatus.Signalled(lastSignal),
+                    "The task was killed after its command had exited.");
         } finally {
             synchronized (this) {
                 if (interruptible.getAndSet(Optional.empty()).isPresent()) {
@@ -245,7 +253,11 @@ final class ContainerLaunch {
             try {
                 value = pipeline.closed ? value : call.on(one, value);
             } catch (InterruptedException | RuntimeException e) {
-                LOG.error("Step '{}' failed on container '{}'.", one.step.name(), one.id().value(), e);
+                LOG.error(
+                        "Step '{}' failed on container '{}'.",
+                        one.step.name(),
+                        one.id().value(),
+                        e);
             }
         }
         return value;

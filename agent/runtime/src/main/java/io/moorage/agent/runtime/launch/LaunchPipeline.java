@@ -90,14 +90,18 @@ public final class LaunchPipeline implements Containerizer, ImageUsers {
             launches.put(config.containerId(), launch);
             adopted.addAll(launch.adopt());
         }
-        steps().forEach(step -> step.recover(
-                adopted.stream().filter(one -> step.select(one.config()).contains(one.step)).toList()));
+        steps().forEach(step -> step.recover(adopted.stream()
+                .filter(one -> step.select(one.config()).contains(one.step))
+                .toList()));
         for (var runtime : runtimes) {
-            var own = restored.stream().filter(config -> runtimeOf(config).equals(runtime)).toList();
+            var own = restored.stream()
+                    .filter(config -> runtimeOf(config).equals(runtime))
+                    .toList();
             try {
                 runtime.recover(own, this::on);
             } catch (RuntimeException e) {
-                LOG.error("Runtime '{}' failed to recover its containers ({} affected).", runtime.name(), own.size(), e);
+                LOG.error(
+                        "Runtime '{}' failed to recover its containers ({} affected).", runtime.name(), own.size(), e);
                 var message = "Runtime '%s' failed to recover the container: %s".formatted(runtime.name(), e);
                 own.forEach(config -> on(new ContainerEvent.Failed(config.containerId(), message)));
             }
@@ -189,8 +193,13 @@ public final class LaunchPipeline implements Containerizer, ImageUsers {
                 call.run();
             }
         } catch (RuntimeException e) {
-            LOG.error("Runtime '{}' failed on container '{}'.", launch.runtime.name(), launch.id().value(), e);
-            launch.on(new ContainerEvent.Failed(launch.id(), "Runtime '%s' failed: %s".formatted(launch.runtime.name(), e)));
+            LOG.error(
+                    "Runtime '{}' failed on container '{}'.",
+                    launch.runtime.name(),
+                    launch.id().value(),
+                    e);
+            launch.on(new ContainerEvent.Failed(
+                    launch.id(), "Runtime '%s' failed: %s".formatted(launch.runtime.name(), e)));
         }
     }
 

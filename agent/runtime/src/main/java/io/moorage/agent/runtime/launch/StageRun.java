@@ -68,7 +68,9 @@ final class StageRun {
             });
         }
         long start = System.nanoTime();
-        for (var pause = timing.firstReport(); !LaunchPipeline.completes(over, pause); pause = timing.reportInterval()) {
+        for (var pause = timing.firstReport();
+                !LaunchPipeline.completes(over, pause);
+                pause = timing.reportInterval()) {
             var waiting = steps.stream().filter(one -> !one.result.isDone()).toList();
             for (var one : waiting) {
                 var limit = one.step.timeLimit().filter(time -> System.nanoTime() - start > time.toNanos());
@@ -102,7 +104,11 @@ final class StageRun {
                     case IOException known -> known;
                     case IllegalArgumentException invalid -> new IOException(invalid.getMessage(), invalid);
                     default -> {
-                        LOG.warn("Step '{}' threw for container '{}'.", one.step.name(), one.id().value(), cause);
+                        LOG.warn(
+                                "Step '{}' threw for container '{}'.",
+                                one.step.name(),
+                                one.id().value(),
+                                cause);
                         yield new IOException("step '%s' failed: %s".formatted(one.step.name(), cause), cause);
                     }
                 };

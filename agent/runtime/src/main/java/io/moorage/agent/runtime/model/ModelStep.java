@@ -40,7 +40,9 @@ record ModelStep(TaskModels models, ModelMounts mounts) implements LaunchStep {
                 directories.put(model, models.provide(context.config(), model, context::progress));
             } catch (IOException | RuntimeException e) {
                 throw new StepFailedException(
-                        "Cannot download the model '%s': %s.".formatted(model.source().label(), e.getMessage()), e);
+                        "Cannot download the model '%s': %s."
+                                .formatted(model.source().label(), e.getMessage()),
+                        e);
             }
         }
         // Mount points are in the sandbox, which belongs to the fetcher until the stage ends.

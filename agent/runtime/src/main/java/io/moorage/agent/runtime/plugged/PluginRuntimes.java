@@ -56,7 +56,9 @@ public final class PluginRuntimes implements Containerizer, ImageUsers {
     /** Returns why a plugin cannot be removed now. */
     public Optional<String> removalProblem(String pluginId) {
         return slots.values().stream()
-                .filter(slot -> slot.current().filter(one -> one.pluginId().equals(pluginId)).isPresent())
+                .filter(slot -> slot.current()
+                        .filter(one -> one.pluginId().equals(pluginId))
+                        .isPresent())
                 .filter(RuntimeSlot::inUse)
                 .map(slot -> "Tasks still use its runtime '%s'. Stop them or drain the agent.".formatted(slot.name()))
                 .findFirst();

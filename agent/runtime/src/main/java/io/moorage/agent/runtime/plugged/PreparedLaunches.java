@@ -76,7 +76,8 @@ final class PreparedLaunches {
         };
         if (!isolation.execPrefix().isEmpty()
                 || (config.hasImage() && !isolation.commandPrefix().isEmpty())) {
-            throw new IOException("runtime '%s' cannot apply an isolator's wrapper command".formatted(config.runtime()));
+            throw new IOException(
+                    "runtime '%s' cannot apply an isolator's wrapper command".formatted(config.runtime()));
         }
         var task = isolated(config, isolation);
         // The task of a custom executor's container is the executor's program by now.
@@ -107,7 +108,8 @@ final class PreparedLaunches {
             parameters.addAll(isolation.dockerOptions());
             isolation
                     .devices()
-                    .forEach(one -> parameters.add(new Parameter("device", one.hostPath() + ":" + one.containerPath())));
+                    .forEach(
+                            one -> parameters.add(new Parameter("device", one.hostPath() + ":" + one.containerPath())));
         }
         limits.pidsMax().ifPresent(count -> parameters.add(new Parameter("pids-limit", Long.toString(count))));
         var volumes = new ArrayList<Volume>();
@@ -122,7 +124,8 @@ final class PreparedLaunches {
         }
         isolation
                 .mounts()
-                .forEach(one -> volumes.add(new Volume(one.hostPath(), target(config, one.containerPath()), one.readOnly())));
+                .forEach(one ->
+                        volumes.add(new Volume(one.hostPath(), target(config, one.containerPath()), one.readOnly())));
         return task.container(Optional.of(info.withParameters(parameters).withVolumes(volumes)))
                 .build();
     }
@@ -236,7 +239,10 @@ final class PreparedLaunches {
             }
         } catch (IOException e) {
             if (Files.exists(network)) {
-                LOG.warn("Cannot give container '{}' the names of services: {}", config.containerId().value(), e.toString());
+                LOG.warn(
+                        "Cannot give container '{}' the names of services: {}",
+                        config.containerId().value(),
+                        e.toString());
             }
         }
     }

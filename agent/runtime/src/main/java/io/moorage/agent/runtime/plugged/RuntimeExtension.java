@@ -41,14 +41,18 @@ public final class RuntimeExtension implements AgentExtension {
                     "the name '%.70s' is reserved or invalid; use up to 64 lower-case letters, digits and '-'"
                             .formatted(name));
         }
-        all.slot(name).current().filter(other -> !other.pluginId.equals(pluginId)).ifPresent(other -> {
-            throw new IllegalArgumentException(
-                    "plugin '%s' already provides runtime '%s'".formatted(other.pluginId, name));
-        });
+        all.slot(name)
+                .current()
+                .filter(other -> !other.pluginId.equals(pluginId))
+                .ifPresent(other -> {
+                    throw new IllegalArgumentException(
+                            "plugin '%s' already provides runtime '%s'".formatted(other.pluginId, name));
+                });
         runtime.open(new RuntimeContext(context.stateDirectory(), context.agentIp()));
         var features = runtime.features().stream().sorted().toList();
         if (features.size() > FEATURES_MAX || !features.stream().allMatch(NAME.asMatchPredicate())) {
-            throw new IllegalArgumentException("it must have at most %d features, with valid names".formatted(FEATURES_MAX));
+            throw new IllegalArgumentException(
+                    "it must have at most %d features, with valid names".formatted(FEATURES_MAX));
         }
         status = new RuntimeStatus(name, false, "The runtime has not reported its state yet.", features);
     }

@@ -38,12 +38,15 @@ final class TaskNamespaces implements AutoCloseable {
                 }
             }
         }
-        // Inside a user namespace, the task would control the program that drops privileges. Outside it, its owner has all
+        // Inside a user namespace, the task would control the program that drops privileges. Outside it, its owner has
+        // all
         // capabilities over it, and could undo its mounts.
         if (asRoot && differing.containsKey("user")) {
             throw new IOException("the task has its own user namespace");
         }
-        if (asRoot && !hasHostsPrograms(root) && user.filter(who -> who.uid() != 0).isPresent()) {
+        if (asRoot
+                && !hasHostsPrograms(root)
+                && user.filter(who -> who.uid() != 0).isPresent()) {
             return enterAs(user.orElseThrow(), root);
         }
         if (differing.containsKey("mount") || !Files.isSameFile(root, Path.of("/"))) {

@@ -44,7 +44,10 @@ final class PythonStep implements LaunchStep {
     private final SharedWork<Boolean> installations = new SharedWork<>();
 
     PythonStep(
-            EnvironmentCache cache, PythonTools tools, HostUsers users, Function<ContainerId, Optional<HostGrants>> grants) {
+            EnvironmentCache cache,
+            PythonTools tools,
+            HostUsers users,
+            Function<ContainerId, Optional<HostGrants>> grants) {
         this.cache = cache;
         this.tools = tools;
         this.users = users;
@@ -136,7 +139,10 @@ final class PythonStep implements LaunchStep {
         var container = InstallContainer.of(withLocalUrls(context.config()), sandbox, script);
         var installation = new Installation(container, user);
         try {
-            LOG.info("Installing the Python environment '{}' for task '{}'.", environment, task.taskId().value());
+            LOG.info(
+                    "Installing the Python environment '{}' for task '{}'.",
+                    environment,
+                    task.taskId().value());
             context.pipeline().launch(container, installation::on);
             installation.awaitSuccess();
             cache.add(sandbox.resolve(InstallContainer.RESULT), user, environment);

@@ -28,8 +28,9 @@ class CpuCapStepTest {
     private final List<Object> orders = new ArrayList<>();
 
     private OptionalLong cap(TaskInfo task) {
-        LaunchPipeline.of(new RecordingContainerizer(orders::add), new CpuCapStep()).launch(new ContainerConfig(
-                new ContainerId("c"), new FrameworkId("f"), task, "/sandbox", new TreeMap<>(), "token"));
+        LaunchPipeline.of(new RecordingContainerizer(orders::add), new CpuCapStep())
+                .launch(new ContainerConfig(
+                        new ContainerId("c"), new FrameworkId("f"), task, "/sandbox", new TreeMap<>(), "token"));
         return Limits.of(((ContainerConfig) orders.getLast()).task()).cpuThousandths();
     }
 

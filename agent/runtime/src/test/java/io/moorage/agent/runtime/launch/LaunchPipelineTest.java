@@ -114,7 +114,9 @@ class LaunchPipelineTest {
     @Test
     void shouldRunTheStepsOfAStageTogetherAndApplyTheirChangesInOrder() throws InterruptedException {
         launch(List.of(List.of(new Step("a", gate::acquire), new Step("b", gate::acquire)), List.of(quick("c"))));
-        Await.until("both wait", () -> gate.getQueueLength() == 2 && reports.contains("Preparing (a, b): a waits. b waits."));
+        Await.until(
+                "both wait",
+                () -> gate.getQueueLength() == 2 && reports.contains("Preparing (a, b): a waits. b waits."));
 
         gate.release(2);
 

@@ -97,7 +97,12 @@ class RuntimeSelectionTest {
         var task = TaskInfo.process(
                 new TaskId("task"), "task", new AgentId("agent"), Resources.NONE, CommandInfo.shell("true", Map.of()));
         return new ContainerConfig(
-                new ContainerId(id), new FrameworkId("framework"), task, sandbox.toString(), new TreeMap<>(), "00".repeat(16));
+                new ContainerId(id),
+                new FrameworkId("framework"),
+                task,
+                sandbox.toString(),
+                new TreeMap<>(),
+                "00".repeat(16));
     }
 
     private static final class RecordingRuntime implements Containerizer {

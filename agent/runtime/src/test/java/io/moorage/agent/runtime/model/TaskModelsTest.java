@@ -171,8 +171,9 @@ class TaskModelsTest {
         Await.until(
                 "half of the file",
                 () -> progress.stream()
-                        .anyMatch(message -> message.matches(
-                                "Preparing \\(models\\): Downloading model 'hf://org/model': 0.3 MiB of 0.6 MiB \\(50 %\\)\\.")));
+                        .anyMatch(
+                                message -> message.matches(
+                                        "Preparing \\(models\\): Downloading model 'hf://org/model': 0.3 MiB of 0.6 MiB \\(50 %\\)\\.")));
     }
 
     private List<String> ranges() {
@@ -394,7 +395,9 @@ class TaskModelsTest {
         launch(other);
         assertThat(failure()).contains("the agent's disk lacks 0.3 MiB");
         assertThat(hub.downloads("org/other", WEIGHTS)).isZero();
-        assertThat(models.cache().removeOne(directory)).as("the failed download").isTrue();
+        assertThat(models.cache().removeOne(directory))
+                .as("the failed download")
+                .isTrue();
         assertThat(models.cache().removeOne(directory)).isFalse();
         assertThat(files).exists();
 

@@ -140,9 +140,11 @@ class PluginRuntimesTest {
         var prepared = runtime.launched.getFirst();
         var container = prepared.task().container().orElseThrow();
         assertThat(prepared.environment()).containsEntry("SECRET", "s").doesNotContainKey("PATH");
-        assertThat(container.volumes()).containsExactly(new ContainerInfo.Volume(directory.toString(), "/mnt/mesos/sandbox/data", true));
+        assertThat(container.volumes())
+                .containsExactly(new ContainerInfo.Volume(directory.toString(), "/mnt/mesos/sandbox/data", true));
         assertThat(container.parameters()).containsExactly(new ContainerInfo.Parameter("cap-drop", "ALL"));
-        assertThat(advertised).containsExactly(new RuntimeStatus("fake", true, "", List.of("cap-drop", "image", "mounts")));
+        assertThat(advertised)
+                .containsExactly(new RuntimeStatus("fake", true, "", List.of("cap-drop", "image", "mounts")));
     }
 
     @ParameterizedTest
@@ -199,7 +201,8 @@ class PluginRuntimesTest {
             public void launch(ContainerConfig config) {
                 switch (config.containerId().value()) {
                     case "throws" -> throw new NoSuchMethodError("gone");
-                    case "hangs" -> assertThatThrownBy(new CountDownLatch(1)::await).isInstanceOf(InterruptedException.class);
+                    case "hangs" ->
+                        assertThatThrownBy(new CountDownLatch(1)::await).isInstanceOf(InterruptedException.class);
                     default -> super.launch(config);
                 }
             }
@@ -234,10 +237,16 @@ class PluginRuntimesTest {
     private ContainerConfig config(ContainerId id) {
         var task = TaskInfo.builder(new TaskId("t"), new AgentId("a"))
                 .resources(Resources.of(1, 32, 0))
-                .container(Optional.of(new ContainerInfo("app", ContainerInfo.Network.HOST, List.of(), List.of(), List.of(), false, false)))
+                .container(Optional.of(new ContainerInfo(
+                        "app", ContainerInfo.Network.HOST, List.of(), List.of(), List.of(), false, false)))
                 .settings(TaskSettings.NONE.withRuntime(Optional.of("fake")))
                 .build();
         return new ContainerConfig(
-                id, new FrameworkId("f"), task, directory.resolve("sandboxes/" + id.value()).toString(), new TreeMap<>(Map.of("PATH", "/bin")), "00");
+                id,
+                new FrameworkId("f"),
+                task,
+                directory.resolve("sandboxes/" + id.value()).toString(),
+                new TreeMap<>(Map.of("PATH", "/bin")),
+                "00");
     }
 }

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("root")
 @Tag("isolation")
 class WrappedExecTest {
-    private static final String SCRIPT = "id -un; nice; readlink /proc/self/ns/net /proc/self/ns/mnt; grep CapEff /proc/self/status; test -w /var/tmp; echo $?";
+    private static final String SCRIPT =
+            "id -un; nice; readlink /proc/self/ns/net /proc/self/ns/mnt; grep CapEff /proc/self/status; test -w /var/tmp; echo $?";
 
     @ParameterizedTest
     @CsvSource({
@@ -31,27 +32,38 @@ class WrappedExecTest {
         "root, /usr/bin/unshare --net --mount, true",
         "nobody, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --, false"
     })
-    void shouldHaveTheTasksRestrictions(String user, String prefix, boolean joins, @TempDir Path directory) throws Exception {
+    void shouldHaveTheTasksRestrictions(String user, String prefix, boolean joins, @TempDir Path directory)
+            throws Exception {
         Files.setAttribute(directory, "unix:mode", 0755);
         var config = ProcessConfig.in(directory.resolve("keeper")).with(HostUsers.named());
-        var agent = new ExtendedRuntime(directory, Await.TIMEOUT, plugins -> new ProcessContainerizer(config, List.of(), plugins))
+        var agent = new ExtendedRuntime(
+                        directory, Await.TIMEOUT, plugins -> new ProcessContainerizer(config, List.of(), plugins))
                 .recover(List.of());
         try {
             agent.put("wrapper", launch -> launch.unchanged().withCommandPrefix(List.of(prefix.split(" ", -1))));
             agent.put("other", launch -> launch.unchanged().withCommandPrefix(List.of("/usr/bin/nice", "-n", "3")));
             var id = agent.launch(ExtendedRuntime.shell("")
-                    .command(CommandInfo.shell(SCRIPT + "; exec sleep 600", Map.of()).as(Optional.of(user))));
+                    .command(CommandInfo.shell(SCRIPT + "; exec sleep 600", Map.of())
+                            .as(Optional.of(user))));
             long pid = agent.events.started(id).pid();
-            var seen = Await.until("the task has described itself", () -> Files.readString(agent.sandbox(id).resolve("stdout")), text -> text.lines().count() == 6);
+            var seen = Await.until(
+                    "the task has described itself",
+                    () -> Files.readString(agent.sandbox(id).resolve("stdout")),
+                    text -> text.lines().count() == 6);
 
-            var result = ExecResult.of(agent.runtime.exec(agent.launched.getFirst(), pid, ExecResult.shell(SCRIPT, Optional.empty())));
+            var result = ExecResult.of(
+                    agent.runtime.exec(agent.launched.getFirst(), pid, ExecResult.shell(SCRIPT, Optional.empty())));
 
             if (joins) {
                 assertThat(result).isEqualTo(new ExecResult(seen, "", new ExitStatus.Exited(0)));
             } else {
-                assertThat(result.stdout().replaceAll("\\[[0-9]+\\]", "")).isEqualTo(seen.replaceAll("\\[[0-9]+\\]", ""));
+                assertThat(result.stdout().replaceAll("\\[[0-9]+\\]", ""))
+                        .isEqualTo(seen.replaceAll("\\[[0-9]+\\]", ""));
             }
-            assertThat(seen).startsWith(user).doesNotContain(Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString());
+            assertThat(seen)
+                    .startsWith(user)
+                    .doesNotContain(
+                            Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString());
         } finally {
             agent.close();
             KeeperContainers.end(directory, agent.launched);

@@ -55,8 +55,8 @@ class SecretStepTest {
                 ID, new FrameworkId("f"), task, home.resolve("c").toString(), new TreeMap<>(), "token"));
 
         assertThat(events.poll(1, TimeUnit.MINUTES))
-                .isEqualTo(
-                        new ContainerEvent.Progress(ID, "Preparing (secrets): Waiting for the master to send the addresses of services."));
+                .isEqualTo(new ContainerEvent.Progress(
+                        ID, "Preparing (secrets): Waiting for the master to send the addresses of services."));
     }
 
     @AfterEach

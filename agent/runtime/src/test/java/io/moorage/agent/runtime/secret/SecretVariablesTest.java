@@ -58,11 +58,13 @@ class SecretVariablesTest {
     @BeforeEach
     void startAgent() {
         secrets = new TaskSecrets(home, HostUsers.agentAlone(), new FileUpdates(new AddressBook()));
-        runtime = LaunchPipeline.of(new ProcessContainerizer(
-                ProcessConfig.in(home.resolve("keeper")),
-                List.of(),
-                secrets.addVariables(() -> "plugins"),
-                secrets::variables), secrets.step());
+        runtime = LaunchPipeline.of(
+                new ProcessContainerizer(
+                        ProcessConfig.in(home.resolve("keeper")),
+                        List.of(),
+                        secrets.addVariables(() -> "plugins"),
+                        secrets::variables),
+                secrets.step());
         events = new Events();
         runtime.recover(List.copyOf(launched), events);
     }

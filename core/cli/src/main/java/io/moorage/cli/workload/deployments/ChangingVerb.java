@@ -2,8 +2,8 @@ package io.moorage.cli.workload.deployments;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.Actions;

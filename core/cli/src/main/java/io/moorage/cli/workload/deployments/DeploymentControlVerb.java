@@ -1,8 +1,8 @@
 package io.moorage.cli.workload.deployments;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.kind.Release;
 import java.util.Map;
 import java.util.Optional;

@@ -60,8 +60,7 @@ final class BatchTaskFollower {
 
     /** Follows a job with one task, and leaves standard output to the command's own result. */
     static BatchTaskFollower toStandardError(Verb verb, BatchJobs jobs, String id) {
-        return new BatchTaskFollower(
-                verb, jobs, id, 1, false, verb.invocation().err());
+        return new BatchTaskFollower(verb, jobs, id, 1, false, verb.invocation().err());
     }
 
     /** Returns the latest attempt of the first task. Thread-safe. */

@@ -2,8 +2,8 @@ package io.moorage.cli.workload.local;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.TextResource;
 import java.io.IOException;

@@ -43,8 +43,13 @@ public final class ResourceNames {
 
     /** Replaces the names of a framework's node pools. */
     public static void ofPools(View view, Result.Draft draft, FrameworkId id, List<MachineTemplate> templates) {
-        store(view, draft, id.value(), templates.stream()
-                .flatMap(template -> ClusterResources.customNames(template.agent().resources())));
+        store(
+                view,
+                draft,
+                id.value(),
+                templates.stream()
+                        .flatMap(template ->
+                                ClusterResources.customNames(template.agent().resources())));
     }
 
     public void follow(Change change) {
@@ -62,7 +67,8 @@ public final class ResourceNames {
         }
         var draft = new Result.Draft();
         unrecorded.stream().flatMap(id -> view.agent(id).stream()).forEach(agent -> {
-            var admitted = view.decided().agent(agent.id()).orElseThrow().resources().flattened();
+            var admitted =
+                    view.decided().agent(agent.id()).orElseThrow().resources().flattened();
             var gained = ClusterResources.customNames(agent.info().resources())
                     .filter(name -> !admitted.byName().containsKey(name));
             var source = agent.id().value();
@@ -73,7 +79,8 @@ public final class ResourceNames {
     }
 
     private static void store(View view, Result.Draft draft, String source, Stream<String> names) {
-        var sorted = names.distinct().sorted().limit(ResourceRules.RESOURCES_MAX).toList();
+        var sorted =
+                names.distinct().sorted().limit(ResourceRules.RESOURCES_MAX).toList();
         if (!sorted.equals(stored(view, source))
                 && view.capabilities().allMastersHave(Capabilities.CLUSTER_RESOURCES)) {
             draft.change(new DurableChange.ResourceNamesReported(source, sorted));

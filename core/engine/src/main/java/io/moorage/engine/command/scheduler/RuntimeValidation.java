@@ -18,8 +18,8 @@ final class RuntimeValidation {
                         .filter(runtime -> runtime.name().equals(name))
                         .findFirst()
                         .map(runtime -> RuntimeFeatures.problem(runtime.features(), task, false))
-                        .orElseGet(() ->
-                                Optional.of("agent '%s' has no runtime '%s'".formatted(agent.hostname(), name))))
+                        .orElseGet(
+                                () -> Optional.of("agent '%s' has no runtime '%s'".formatted(agent.hostname(), name))))
                 .map(cause -> "Cannot launch task '%s': %s. Choose another runtime."
                         .formatted(task.taskId().value(), cause))
                 .or(() -> stepProblem(task, agent));

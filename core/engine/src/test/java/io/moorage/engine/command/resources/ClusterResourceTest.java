@@ -89,7 +89,8 @@ class ClusterResourceTest {
         scene.advance(Duration.ofMinutes(5));
         assertThat(framework.statesOf("t")).contains(TaskState.TASK_UNREACHABLE);
         assertThat(offered(framework)).isZero();
-        assertThat(explain(framework)).contains("2 of 2 in use", "disconnected agent '" + holder.id().value());
+        assertThat(explain(framework))
+                .contains("2 of 2 in use", "disconnected agent '" + holder.id().value());
 
         holder.register();
         assertThat(inUse()).isEqualTo(2);
@@ -108,7 +109,12 @@ class ClusterResourceTest {
         one.closeLink();
         two.closeLink();
         scene.advance(Duration.ofMinutes(5)).advance(Duration.ofDays(60));
-        assertThat(scene.state().decided().agent(other(holder).id()).orElseThrow().gone()).isTrue();
+        assertThat(scene.state()
+                        .decided()
+                        .agent(other(holder).id())
+                        .orElseThrow()
+                        .gone())
+                .isTrue();
         assertThat(inUse()).isEqualTo(2);
 
         scene.submit(new Command.MarkAgentGone(new Ticket(2), holder.id(), Optional.empty()));
@@ -241,7 +247,9 @@ class ClusterResourceTest {
         set(4);
         scene.advance(Duration.ofSeconds(1));
 
-        assertThat(framework.offers()).map(offer -> offer.resources().units(SEATS)).containsExactly(2.0, 2.0);
+        assertThat(framework.offers())
+                .map(offer -> offer.resources().units(SEATS))
+                .containsExactly(2.0, 2.0);
     }
 
     @Test
@@ -279,7 +287,9 @@ class ClusterResourceTest {
         set(2);
         one.closeLink();
         two.closeLink();
-        new FakeAgent(scene, "old").has(Resources.of(4, 1024, 0).with(SEATS, Scalar.of(9))).register();
+        new FakeAgent(scene, "old")
+                .has(Resources.of(4, 1024, 0).with(SEATS, Scalar.of(9)))
+                .register();
 
         var framework = scene.framework("a");
 
@@ -295,9 +305,11 @@ class ClusterResourceTest {
 
         framework.convert(
                 withSeats(framework),
-                new ResourceOperation.Reserve(Resources.NONE.with(SEATS, Scalar.of(1)).reserve(reservation)));
+                new ResourceOperation.Reserve(
+                        Resources.NONE.with(SEATS, Scalar.of(1)).reserve(reservation)));
 
-        assertThat(scene.state().agents()).allMatch(agent -> agent.info().resources().special().isEmpty());
+        assertThat(scene.state().agents())
+                .allMatch(agent -> agent.info().resources().special().isEmpty());
     }
 
     @Test
@@ -404,6 +416,11 @@ class ClusterResourceTest {
                 new Question.Subject.OfFramework(framework.id(), Optional.empty()),
                 Optional.empty(),
                 Resources.NONE.with(SEATS, Scalar.of(1)));
-        return scene.explain(question).orElseThrow().claimants().getFirst().refusals().toString();
+        return scene.explain(question)
+                .orElseThrow()
+                .claimants()
+                .getFirst()
+                .refusals()
+                .toString();
     }
 }

@@ -4,8 +4,8 @@ import io.moorage.api.Resources;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.master.measurements.UsageTable;
 import io.moorage.master.server.Call;
-import io.moorage.protocol.api.TaskApi.MeasuredAmounts;
 import io.moorage.protocol.api.TaskApi;
+import io.moorage.protocol.api.TaskApi.MeasuredAmounts;
 
 /** Lists the allocated and used resources of the measured tasks that the caller may see. */
 record UsageRoute(UsageTable table) {

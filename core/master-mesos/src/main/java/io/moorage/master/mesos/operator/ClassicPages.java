@@ -254,7 +254,8 @@ final class ClassicPages {
 
     void metrics(Published published, ClassicJson out) throws IOException {
         out.object(() -> {
-            for (var metric : MetricsSnapshot.of(master, clusterHistory, published).entrySet()) {
+            for (var metric :
+                    MetricsSnapshot.of(master, clusterHistory, published).entrySet()) {
                 out.decimal(metric.getKey(), metric.getValue());
             }
         });

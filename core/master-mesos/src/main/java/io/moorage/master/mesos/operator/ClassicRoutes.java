@@ -12,9 +12,9 @@ import io.moorage.master.loop.Published;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.ReadBarrier;
 import io.moorage.master.server.Routes;
+import io.moorage.master.server.SharedRendering;
 import io.moorage.master.server.SharedRendering.Rendered;
 import io.moorage.master.server.SharedRendering.Writer;
-import io.moorage.master.server.SharedRendering;
 import io.moorage.protocol.Consistency;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
@@ -57,7 +57,12 @@ public final class ClassicRoutes implements Feature {
     }
 
     public ClassicRoutes(
-            Vertx vertx, MasterLoop loop, Visible visible, OperatorCallDispatcher dispatcher, ThisMaster master, ClusterHistory clusterHistory) {
+            Vertx vertx,
+            MasterLoop loop,
+            Visible visible,
+            OperatorCallDispatcher dispatcher,
+            ThisMaster master,
+            ClusterHistory clusterHistory) {
         this.loop = loop;
         this.visible = visible;
         this.master = master;

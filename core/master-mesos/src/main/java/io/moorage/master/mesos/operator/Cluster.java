@@ -60,14 +60,13 @@ final class Cluster {
         offersByFramework = offers.stream().collect(Collectors.groupingBy(MadeOffer::frameworkId));
         agents = state.decided().agents().values().stream()
                 .sorted(Comparator.comparingInt(AdmittedAgent::slot))
-                .flatMap(
-                        admitted -> agent(
-                                state,
-                                admitted,
-                                offersByAgent.getOrDefault(admitted.id(), List.of()),
-                                Sight.ALL,
-                                clusterHistory)
-                                .stream())
+                .flatMap(admitted -> agent(
+                        state,
+                        admitted,
+                        offersByAgent.getOrDefault(admitted.id(), List.of()),
+                        Sight.ALL,
+                        clusterHistory)
+                        .stream())
                 .toList();
         executorsByFramework = executors(state)
                 .collect(Collectors.groupingBy(placed -> placed.executor().frameworkId()));
@@ -81,7 +80,11 @@ final class Cluster {
     }
 
     private static Optional<Agent> agent(
-            ClusterState state, AdmittedAgent admitted, List<MadeOffer> offers, Sight sight, ClusterHistory clusterHistory) {
+            ClusterState state,
+            AdmittedAgent admitted,
+            List<MadeOffer> offers,
+            Sight sight,
+            ClusterHistory clusterHistory) {
         return state.live()
                 .agent(admitted)
                 .map(live -> VisibleStateApplier.apply(state, live, sight))

@@ -33,6 +33,7 @@ public record MesosFeature(
                         vertx, loop, master.tickets(), frameworks, master.authority(), master.audit(), history, secrets)
                 .mount(routes);
         new ClassicRoutes(vertx, loop, master.visible(), dispatcher, description, history).mount(routes);
-        new OperatorRoutes(vertx, loop, master.visible(), dispatcher, description, history, operators, log).mount(routes);
+        new OperatorRoutes(vertx, loop, master.visible(), dispatcher, description, history, operators, log)
+                .mount(routes);
     }
 }

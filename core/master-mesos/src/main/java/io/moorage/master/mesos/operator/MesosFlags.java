@@ -30,7 +30,9 @@ public record MesosFlags(MasterConfig master) {
         flags.put("framework_sorter", name(allocation.sorters().frameworks()));
         flags.put("offer_timeout", seconds(master.limits().engine().offerTimeout()));
         flags.put("registry_max_agent_age", seconds(engine.unreachableAgentAge()));
-        flags.put("allocator", master.allocator().map(chosen -> chosen.id().value()).orElse("hierarchical"));
+        flags.put(
+                "allocator",
+                master.allocator().map(chosen -> chosen.id().value()).orElse("hierarchical"));
         flags.put("max_completed_frameworks", String.valueOf(Decided.TORN_DOWN_MAX));
         flags.put("max_completed_tasks_per_framework", String.valueOf(ClusterHistory.TASKS_MAX));
         flags.put("max_unreachable_tasks_per_framework", String.valueOf(ClusterHistory.TASKS_MAX));
@@ -40,7 +42,8 @@ public record MesosFlags(MasterConfig master) {
         }
         var authentication = cluster.authentication(master.identity());
         flags.put("registry", "replicated_log");
-        flags.put("quorum", String.valueOf(master.group().map(MasterGroup::quorum).orElse(1)));
+        flags.put(
+                "quorum", String.valueOf(master.group().map(MasterGroup::quorum).orElse(1)));
         master.zooKeeper().ifPresent(config -> {
             flags.put("zk", config.address().toString());
             flags.put("zk_session_timeout", seconds(config.sessionTimeout()));

@@ -1,8 +1,8 @@
 package io.moorage.master.mesos.operator;
 
 import io.moorage.endpoints.LogPlace;
-import io.moorage.endpoints.OperatorCalls.Call;
 import io.moorage.endpoints.OperatorCalls;
+import io.moorage.endpoints.OperatorCalls.Call;
 import io.moorage.endpoints.ProcessCalls;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.endpoints.Refused;
