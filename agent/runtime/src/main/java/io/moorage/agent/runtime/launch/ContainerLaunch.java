@@ -16,6 +16,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +42,7 @@ final class ContainerLaunch {
     /** The signal that stopped the preparation. */
     private final CompletableFuture<Integer> killed = new CompletableFuture<>();
 
-    private final AtomicReference<Optional<Thread>> interruptible = new AtomicReference<>(Optional.empty());
+    private final AtomicReference<@Nullable Thread> interruptible = new AtomicReference<>();
     private volatile int lastSignal = LaunchPipeline.SIGKILL;
     private volatile boolean ended;
 
@@ -184,11 +185,11 @@ final class ContainerLaunch {
         if (!handedOver) {
             killed.complete(signal);
         }
-        interruptible.get().ifPresent(Thread::interrupt);
+        Optional.ofNullable(interruptible.get()).ifPresent(Thread::interrupt);
     }
 
     void interruptOnKill() {
-        interruptible.set(Optional.of(Thread.currentThread()));
+        interruptible.set(Thread.currentThread());
     }
 
     /** Cleans up after a container that is removed without a terminal event. */
@@ -239,7 +240,7 @@ final class ContainerLaunch {
                     "The task was killed after its command had exited.");
         } finally {
             synchronized (this) {
-                if (interruptible.getAndSet(Optional.empty()).isPresent()) {
+                if (interruptible.getAndSet(null) != null) {
                     var unused = Thread.interrupted(); // The next step cleans up on this thread.
                 }
             }
