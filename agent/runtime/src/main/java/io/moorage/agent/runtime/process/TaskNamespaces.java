@@ -38,9 +38,8 @@ final class TaskNamespaces implements AutoCloseable {
                 }
             }
         }
-        // Inside a user namespace, the task would control the program that drops privileges. Outside it, its owner has
-        // all
-        // capabilities over it, and could undo its mounts.
+        // Inside a user namespace, the task would control the program that drops privileges.
+        // Outside it, its owner has all capabilities over it, and could undo its mounts.
         if (asRoot && differing.containsKey("user")) {
             throw new IOException("the task has its own user namespace");
         }

@@ -102,12 +102,13 @@ class ProcessExecTest {
     /** Starts a task and enters it at once, while its wrappers may still be starting. */
     private ExecProcess exec(String wrapper, String userName, ExecRequest request) throws IOException {
         Files.setPosixFilePermissions(sandbox, PosixFilePermissions.fromString("rwxrwxrwx"));
+        var script = DESCRIBE + " >seen; sleep 600";
         var task = TaskInfo.builder(new TaskId("t"), new AgentId("a"))
-                .command(CommandInfo.shell("", Map.of()).as(Optional.of(userName)))
+                .command(CommandInfo.shell(script, Map.of()).as(Optional.of(userName)))
                 .build();
         var user = HostUsers.named().of(task);
         var environment = Map.of("A", "a", "PATH", "/usr/bin:/bin");
-        var command = List.of("sh", "-c", DESCRIBE + " >seen; sleep 600");
+        var command = List.of("sh", "-c", script);
         var start = user.map(who -> who.running(command, environment)).orElse(HandedOver.of("", command, environment));
         var builder = new ProcessBuilder(wrapper.split(" ", -1)).directory(sandbox.toFile());
         builder.command().addAll(start.argv());
