@@ -82,7 +82,7 @@ class PodmanClusterTest {
             return true;
         });
         PrivateCluster.AWAIT.until(
-                "the job's exit code is known", () -> moor("explain", "job"), text -> text.contains("status 42"));
+                "the job's exit code is known", () -> moor("explain", "job"), text -> text.contains("code 42"));
 
         moor("plugin", "restart", "podman");
         assertThat(cluster.awaitHealthy("web").at("/app/tasks/0/id")).isEqualTo(task.path("id"));
