@@ -46,6 +46,7 @@ postgresql:
     max_wal_size: 512MB
     wal_sender_timeout: 10s
     wal_receiver_timeout: 10s
+    wal_retrieve_retry_interval: 1s
     ssl: 'on'
     ssl_ca_file: $cert
     ssl_cert_file: $cert
