@@ -239,7 +239,7 @@ class StoreSettingsTest {
     private static void awaitStoredFlags(RunningMaster master) {
         Await.eventually(
                 "the flags are stored",
-                () -> master.master.kernel.decided().rules().version() > 0);
+                master::hasStoredSettings);
     }
 
     private static void awaitLog(RunningMaster master) {

@@ -36,10 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class AgentLinkTest {
     /** After which a silent agent has missed all pings that it may miss. */
-    private static final Duration PINGS_TIME = RunningMaster.LIMITS
+    private static final Duration PINGS_TIME = RunningMaster.SHORT_PINGS
             .agentLinks()
             .pingInterval()
-            .multipliedBy(RunningMaster.LIMITS.agentLinks().pingsMissedMax());
+            .multipliedBy(RunningMaster.SHORT_PINGS.agentLinks().pingsMissedMax());
 
     private final TestFramework framework = new TestFramework("one")
             .answering(delivery -> delivery.event() instanceof SchedulerEvent.Offers offers
@@ -49,7 +49,7 @@ class AgentLinkTest {
 
     @BeforeEach
     void start(@TempDir Path data) throws IOException {
-        master = RunningMaster.start(data, Map.of("one", framework));
+        master = RunningMaster.start(RunningMaster.config(data, Map.of("one", framework)).withLimits(RunningMaster.SHORT_PINGS));
     }
 
     @AfterEach
@@ -189,7 +189,7 @@ class AgentLinkTest {
 
         // then
         var told = framework.awaitUpdate("task-1", TaskState.TASK_LOST).status();
-        assertThat(RunningMaster.LIMITS.engine().agentAwayMax()).isLessThan(PINGS_TIME);
+        assertThat(RunningMaster.SHORT_PINGS.engine().agentAwayMax()).isLessThan(PINGS_TIME);
         assertThat(told.message())
                 .as("from when its link was closed it would be less")
                 .containsPattern("not responded for (?!2 )\\d+ s");

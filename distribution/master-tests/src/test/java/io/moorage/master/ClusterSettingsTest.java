@@ -207,7 +207,7 @@ class ClusterSettingsTest {
         try (var master = RunningMaster.start(open.withSettings(flags))) {
             Await.eventually(
                     "the flags are stored",
-                    () -> master.master.kernel.decided().rules().version() > 0);
+                    master::hasStoredSettings);
         }
 
         try (var master = RunningMaster.start(open)) {
@@ -276,7 +276,7 @@ class ClusterSettingsTest {
         try (var master = RunningMaster.start(secure.withSettings(flags))) {
             Await.eventually(
                     "the flags are stored",
-                    () -> master.master.kernel.decided().rules().version() > 0);
+                    master::hasStoredSettings);
         }
 
         try (var master = RunningMaster.start(secure)) {

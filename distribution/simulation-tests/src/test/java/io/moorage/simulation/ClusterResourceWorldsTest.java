@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Cluster resources, sets and ranges, with the production master, agents and schedulers. After every step, the simulation
  * checks that the tasks on all hosts hold no more seats than the total.
  */
+@Tag("slow")
 class ClusterResourceWorldsTest {
     private static final String SEATS = "seats";
     private static final Resources MACHINE = Resources.of(16, 65_536, 4096)

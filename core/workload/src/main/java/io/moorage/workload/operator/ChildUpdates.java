@@ -42,6 +42,7 @@ final class ChildUpdates {
     private final Map<String, Instant> nextChangeAt = new HashMap<>();
 
     private Optional<List<DeclaredChild>> declared = Optional.empty();
+    private List<DeclaredChild> reviewed = List.of();
     private Optional<String> refusal = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private Optional<Duration> delay = Optional.empty();
@@ -99,6 +100,13 @@ final class ChildUpdates {
     }
 
     private void review(OwnerRecord record, List<DeclaredChild> wanted, Instant now) {
+        // A review after each of many dry runs would take quadratic time.
+        if (wanted.equals(reviewed)
+                && checks.values().stream().anyMatch(Optional::isEmpty)
+                && checks.values().stream().flatMap(Optional::stream).allMatch(ChildCalls.Reply::ok)) {
+            return;
+        }
+        reviewed = wanted;
         var problem = refusal(record, wanted);
         if (problem.isPresent()) {
             refusal = problem;
