@@ -237,9 +237,7 @@ class StoreSettingsTest {
     }
 
     private static void awaitStoredFlags(RunningMaster master) {
-        Await.eventually(
-                "the flags are stored",
-                master::hasStoredSettings);
+        Await.eventually("the flags are stored", master::hasStoredSettings);
     }
 
     private static void awaitLog(RunningMaster master) {

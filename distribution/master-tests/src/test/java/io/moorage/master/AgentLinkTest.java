@@ -49,7 +49,8 @@ class AgentLinkTest {
 
     @BeforeEach
     void start(@TempDir Path data) throws IOException {
-        master = RunningMaster.start(RunningMaster.config(data, Map.of("one", framework)).withLimits(RunningMaster.SHORT_PINGS));
+        master = RunningMaster.start(
+                RunningMaster.config(data, Map.of("one", framework)).withLimits(RunningMaster.SHORT_PINGS));
     }
 
     @AfterEach

@@ -205,9 +205,7 @@ class ClusterSettingsTest {
                 "oidc-issuer", "https://idp.invalid",
                 "oidc-client-id", "moorage");
         try (var master = RunningMaster.start(open.withSettings(flags))) {
-            Await.eventually(
-                    "the flags are stored",
-                    master::hasStoredSettings);
+            Await.eventually("the flags are stored", master::hasStoredSettings);
         }
 
         try (var master = RunningMaster.start(open)) {
@@ -274,9 +272,7 @@ class ClusterSettingsTest {
                 .asking(IdentityConfig.OPEN.with(data.resolve("cluster.secret")));
         var flags = Map.of("tls-min-version", "1.2", "certificate-ttl", "1d");
         try (var master = RunningMaster.start(secure.withSettings(flags))) {
-            Await.eventually(
-                    "the flags are stored",
-                    master::hasStoredSettings);
+            Await.eventually("the flags are stored", master::hasStoredSettings);
         }
 
         try (var master = RunningMaster.start(secure)) {
