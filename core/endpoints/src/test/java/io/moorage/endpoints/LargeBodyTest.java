@@ -45,22 +45,22 @@ class LargeBodyTest {
                             default -> Buffer.buffer("ok");
                         },
                         budget))) {
-            var leaving = served.send(served.request("/shared"));
-            var finishing = served.send(served.request("/shared"));
+            var leaving = served.requestSlowly("/shared");
+            var finishing = served.requestSlowly("/shared");
 
             // when
             var rejected = served.send(served.request("/own"));
 
             // then
-            assertThat(finishing.statusCode()).isEqualTo(200);
             assertThat(rejected.statusCode()).isEqualTo(503);
             assertThat(rejected.headers().map()).containsKey("retry-after").doesNotContainKey("etag");
             assertThat(served.send(served.request("/small")).statusCode()).isEqualTo(200);
 
             // when
-            assertThat(finishing.body().readAllBytes()).hasSize(shared.length());
+            assertThat(finishing.getInputStream().readAllBytes()).hasSizeGreaterThan(shared.length());
+            finishing.close();
             assertThat(served.send(served.request("/own")).statusCode()).isEqualTo(503);
-            leaving.body().close();
+            leaving.close();
 
             // then
             Await.until(
