@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
             IsolatorCommand.class,
             LagCommand.class,
             LaunchCommand.class,
+            MillionCommand.class,
             OffersCommand.class,
             OperatorCommand.class,
             ReleasesCommand.class,
