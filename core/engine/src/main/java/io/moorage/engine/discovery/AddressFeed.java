@@ -41,6 +41,9 @@ public final class AddressFeed {
     /** The time that each agent adds to the interval, which limits the leader to 10,000 messages a second. */
     static final Duration PER_AGENT = Duration.ofNanos(100_000);
 
+    /** The same for changes that are not urgent. */
+    static final Duration PER_AGENT_UNHURRIED = Duration.ofMillis(5);
+
     /** How far the rounds that precede kills may run ahead of that rate. */
     static final Duration KILL_CREDIT = Duration.ofSeconds(2);
 
@@ -57,6 +60,7 @@ public final class AddressFeed {
     private boolean active;
     private String lastProblem = "";
     private Instant nextRound = Instant.EPOCH;
+    private Instant nextUnhurried = Instant.EPOCH;
     private Instant paidUntil = Instant.EPOCH;
 
     public AddressFeed(Decided decided) {
@@ -113,11 +117,12 @@ public final class AddressFeed {
     /** Adds the messages that are due to a turn's effects. Changes go first, so that a task leaves before it is killed. */
     public void settle(List<Effect> effects, Instant now) {
         if (nextRound()
-                .filter(at -> !at.isAfter(now) || (paidUntil.isBefore(now.plus(KILL_CREDIT)) && kills(effects)))
+                .filter(at -> !at.isAfter(now) || (table.hasUrgentChanges() && paidUntil.isBefore(now.plus(KILL_CREDIT)) && kills(effects)))
                 .isPresent()) {
             effects.addAll(0, send(takeChanges(), sessions.values()));
             paidUntil = latest(paidUntil, now).plus(PER_AGENT.multipliedBy(sessions.size()));
             nextRound = latest(paidUntil, now.plus(INTERVAL_MIN));
+            nextUnhurried = latest(nextRound, now.plus(PER_AGENT_UNHURRIED.multipliedBy(sessions.size())));
         }
         if (active && !joining.isEmpty()) {
             effects.addAll(send(snapshot(), joining.values()));
@@ -128,11 +133,15 @@ public final class AddressFeed {
 
     /** Returns when the waiting changes are due, if there are any. */
     public Optional<Instant> nextRound() {
-        return table.hasChanges() || awaited.size() != sentAwaited.size() ? Optional.of(nextRound) : Optional.empty();
+        if (table.hasUrgentChanges() || awaited.size() != sentAwaited.size()) {
+            return Optional.of(nextRound);
+        }
+        return table.hasChanges() ? Optional.of(nextUnhurried) : Optional.empty();
     }
 
     public void clockStepped(Duration step) {
         nextRound = nextRound.plus(step);
+        nextUnhurried = nextUnhurried.plus(step);
         paidUntil = paidUntil.plus(step);
     }
 

@@ -30,6 +30,7 @@ final class AddressTable {
     private final Set<String> changed = new TreeSet<>();
     private final Map<Role, Share> shares = new LinkedHashMap<>();
     private long bytes;
+    private boolean urgent;
 
     private record Key(FrameworkId publisher, String name) {}
 
@@ -85,10 +86,16 @@ final class AddressTable {
         return !changed.isEmpty();
     }
 
+    /** Returns whether more has changed than that there are new services without ports, which nobody can connect to. */
+    boolean hasUrgentChanges() {
+        return urgent;
+    }
+
     /** Returns the names that changed since the last call. */
     List<String> takeChanged() {
         var names = List.copyOf(changed);
         changed.clear();
+        urgent = false;
         return names;
     }
 
@@ -112,8 +119,10 @@ final class AddressTable {
             return Optional.of("framework '%s' holds the name".formatted(holder.value()));
         }
         var entry = new PublishedService(id, service);
-        if (!entry.equals(held.put(name, entry))) {
+        var earlier = held.put(name, entry);
+        if (!entry.equals(earlier)) {
             changed.add(name);
+            urgent |= earlier != null || !service.ports().isEmpty();
         }
         return Optional.empty();
     }
@@ -156,6 +165,7 @@ final class AddressTable {
         release(new Key(id, name), service);
         if (held.remove(name, new PublishedService(id, service))) {
             changed.add(name);
+            urgent = true;
             published.forEach((other, services) -> {
                 if (services.containsKey(name)) {
                     held.putIfAbsent(name, new PublishedService(other, services.get(name)));

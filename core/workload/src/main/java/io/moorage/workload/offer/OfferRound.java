@@ -49,7 +49,10 @@ public final class OfferRound<K, G, W> {
     /** What such a record has at most, roughly, besides the attributes of its agent. */
     private static final int RECORD_CHARS = 1024;
 
-    /** Packing compares every offer for every task. After this many comparisons, the rest of a round takes the agents in turn. */
+    /**
+     * Packing compares every offer for every task. If that would take more comparisons than this, it ranks the offers once for each
+     * workload, and beyond that, the rest of the round takes the agents in turn.
+     */
     public static final int COMPARISONS_MAX = 200_000;
 
     public static final Filters NOBODY_WAITS = new Filters(Duration.ofMinutes(2));
@@ -70,6 +73,7 @@ public final class OfferRound<K, G, W> {
     private final Map<G, PackedOrder> packed = new HashMap<>();
     private final Packing packing;
     private int comparisons;
+    private boolean ranksOnce;
     private int nextOffer;
     private int launched;
     private long chars;
@@ -128,6 +132,11 @@ public final class OfferRound<K, G, W> {
      * revocable workloads no earlier than the last regular ones.
      */
     public void place(List<Launchable<K>> wanted) {
+        if (full()) {
+            return;
+        }
+        long launches = Math.min(LAUNCHES_MAX, wanted.stream().mapToLong(Launchable::count).sum());
+        ranksOnce |= comparisons + launches * owned.size() > COMPARISONS_MAX;
         var revocable = new ArrayList<Launchable<K>>();
         placeInTurn(held.isEmpty() ? wanted : placeOnHeld(wanted), (next, work) -> {
             if (placement.claim(work).revocable()) {
@@ -147,15 +156,17 @@ public final class OfferRound<K, G, W> {
         if (affinity.isPresent()) {
             return launch -> byAffinity(affinity.get()).anyMatch(launch);
         }
-        if (!packing.enabled() || owned.size() < 2 || comparisons >= COMPARISONS_MAX) {
+        var order = packed.get(placement.kind(key));
+        if (!packing.enabled() || owned.size() < 2 || (order == null && comparisons >= COMPARISONS_MAX)) {
             return this::nextInTurn;
         }
-        comparisons += owned.size();
-        return packed.computeIfAbsent(
-                        placement.kind(key),
-                        kind -> new PackedOrder(
-                                owned, packing, placement.size(work), placement.claim(work), placement.replicas(key)))
-                ::launchOnFirst;
+        comparisons += order == null || !ranksOnce ? owned.size() : 0;
+        if (order == null) {
+            order = new PackedOrder(
+                    owned, packing, placement.size(work), placement.claim(work), placement.replicas(key));
+            packed.put(placement.kind(key), order);
+        }
+        return ranksOnce ? order::launchOnFirstRanked : order::launchOnFirst;
     }
 
     /** Rendezvous hashing (Thaler and Ravishankar): an agent that comes or goes does not reorder the others. */

@@ -5,10 +5,12 @@ import io.moorage.api.Resources;
 import io.moorage.api.allocation.Stranding;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -45,12 +47,17 @@ final class PackedOrder {
     private final Map<List<String>, Integer> inZone = new HashMap<>();
     private final Map<AgentId, Integer> onAgent = new HashMap<>();
     private @Nullable Stranding stranding;
+    private @Nullable Map<List<String>, PriorityQueue<Fit>> rankedByZone;
 
     /** @param of the free resources that it was computed for */
     private record Score(
             Resources of, boolean fits, long stranded, boolean hasDevices, boolean idle, long imbalance, double free) {}
 
-    private record Fit(int position, boolean tooSmall, int inZone, int onAgent, Score score) {}
+    private record Fit(int position, boolean tooSmall, int inZone, int onAgent, Score score) {
+        Fit withinZone() {
+            return new Fit(position, tooSmall, 0, onAgent, score);
+        }
+    }
 
     PackedOrder(
             List<AgentOffer> offers,
@@ -75,18 +82,60 @@ final class PackedOrder {
             var fit = fit(position);
             best = best == null || (!fit.tooSmall() && BEST_FIRST.compare(fit, best) < 0) ? fit : best;
         }
-        if (best == null || tryLaunch(best, launch)) {
+        if (best == null || tryLaunch(offers.get(best.position()), launch)) {
             return best != null;
         }
         int tried = best.position();
         var rest = IntStream.range(0, offers.size())
                 .filter(position -> position != tried)
                 .mapToObj(this::fit);
-        return (best.tooSmall() ? rest : rest.sorted(BEST_FIRST)).anyMatch(fit -> tryLaunch(fit, launch));
+        return (best.tooSmall() ? rest : rest.sorted(BEST_FIRST)).anyMatch(fit -> tryLaunch(offers.get(fit.position()), launch));
     }
 
-    private boolean tryLaunch(Fit fit, Predicate<AgentOffer> launch) {
-        var offer = offers.get(fit.position());
+    /**
+     * Like {@link #launchOnFirst}, but it compares all offers only once. It notices that another workload's launch has changed an
+     * agent's rank only when it is that agent's turn.
+     */
+    boolean launchOnFirstRanked(Predicate<AgentOffer> launch) {
+        var zones = ranked().values();
+        while (true) {
+            PriorityQueue<Fit> best = null;
+            for (var zone : zones) {
+                if (!zone.isEmpty() && (best == null || BEST_FIRST.compare(first(zone), first(best)) < 0)) {
+                    best = zone;
+                }
+            }
+            if (best == null) {
+                return offers.stream().anyMatch(offer -> tryLaunch(offer, launch));
+            }
+            int position = best.remove().position();
+            if (fit(position).score().fits() && tryLaunch(offers.get(position), launch)) {
+                best.add(fit(position).withinZone());
+                return true;
+            }
+        }
+    }
+
+    private Fit first(PriorityQueue<Fit> zone) {
+        return fit(zone.element().position());
+    }
+
+    private Map<List<String>, PriorityQueue<Fit>> ranked() {
+        if (rankedByZone == null) {
+            rankedByZone = new LinkedHashMap<>();
+            for (int position = 0; position < offers.size(); position++) {
+                var fit = fit(position);
+                if (!fit.tooSmall()) {
+                    rankedByZone
+                            .computeIfAbsent(zone(offers.get(position)), zone -> new PriorityQueue<>(BEST_FIRST))
+                            .add(fit.withinZone());
+                }
+            }
+        }
+        return rankedByZone;
+    }
+
+    private boolean tryLaunch(AgentOffer offer, Predicate<AgentOffer> launch) {
         boolean launched = launch.test(offer);
         if (launched && overAgents) {
             count(offer.agentId(), zone(offer));
@@ -108,9 +157,11 @@ final class PackedOrder {
     }
 
     private static List<String> zone(Function<String, @Nullable String> attributes) {
-        return Stream.of(AgentOffer.REGION, AgentOffer.ZONE)
-                .flatMap(name -> Stream.ofNullable(attributes.apply(name)))
-                .toList();
+        var region = attributes.apply(AgentOffer.REGION);
+        var zone = attributes.apply(AgentOffer.ZONE);
+        return region == null && zone == null
+                ? List.of()
+                : Stream.concat(Stream.ofNullable(region), Stream.ofNullable(zone)).toList();
     }
 
     @SuppressWarnings("ReferenceEquality") // An offer returns the same bundle until a task is launched on it.

@@ -27,7 +27,7 @@ public final class AddressPublisher implements EngineListener {
     /** Publishing visits every instance, so the status updates of a larger app are combined. */
     private static final int PUBLISHED_PER_STATUS_MAX = 100;
 
-    private static final Duration DELAY_PER_INSTANCE = Duration.ofNanos(20_000);
+    private static final Duration DELAY_PER_INSTANCE = Duration.ofNanos(50_000);
 
     private final ServiceState state;
     private final Optional<String> home;

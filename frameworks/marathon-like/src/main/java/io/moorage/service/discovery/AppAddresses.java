@@ -46,7 +46,9 @@ final class AppAddresses {
                 .boxed()
                 .toList();
         var owners = stablePorts(all, tcp);
-        var instances = InstanceAddress.of(state, app, Instance::serves);
+        var instances = tcp.isEmpty() && !EntryPort.isNeeded(definition)
+                ? List.<InstanceAddress>of()
+                : InstanceAddress.of(state, app, Instance::serves);
         boolean otherPorts =
                 EntryPort.hasOtherPorts(definition) && instances.stream().allMatch(AppAddresses::servesOtherPorts);
         var ports = new ArrayList<ServiceAddresses.Port>();

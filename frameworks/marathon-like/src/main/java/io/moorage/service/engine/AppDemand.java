@@ -72,7 +72,8 @@ final class AppDemand {
                 .filter(app ->
                         app.definition().instances() > 0 && !app.definition().resident())
                 .isPresent();
-        if (wanted && !TaskEnd.of(status).disrupted()) {
+        var end = TaskEnd.of(status);
+        if (wanted && !end.disrupted() && end.cause() != TaskEnd.Cause.STALE_OFFER) {
             var places = vacancies.computeIfAbsent(instance.appId(), id -> new ArrayList<>());
             if (places.size() < Demand.REPLACES_MAX) {
                 places.add(new Vacancy(instance, turn.now().plus(ServiceEngine.HOLD)));

@@ -30,9 +30,11 @@ import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskCandidate;
 import io.moorage.workload.spec.TaskSpec;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Launches instances on the offers of one event. */
@@ -54,6 +56,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     private final IndexedPlacement indexes;
     private final OfferRound<AppId, AppId, Candidate> round;
     private final Map<AppId, Candidate> candidates = new HashMap<>();
+    private final Map<AppId, Integer> launches = new LinkedHashMap<>();
     private int launched;
 
     InstancePlacement(
@@ -87,15 +90,28 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     void run(List<Launchable<AppId>> wanted) {
         wanted.forEach(waiting -> moves.unplan(waiting.key()));
-        round.place(wanted);
+        var revocable = wanted.stream()
+                .collect(Collectors.partitioningBy(
+                        waiting -> app(waiting.key()).definition().spec().claim().revocable()));
+        LaunchTurns.groups(revocable.getOrDefault(false, List.of()), roundSize()).forEach(round::place);
+        round.place(revocable.getOrDefault(true, List.of()));
         round.place(moves.launchable());
         round.answer();
     }
 
+    /** Returns how many instances of each app were launched. */
+    Map<AppId, Integer> launches() {
+        return launches;
+    }
+
+    /** Every offer has a cost in each round, so a large cluster has larger rounds. */
+    private int roundSize() {
+        return Math.clamp(round.offers().size(), ROUND_INSTANCES, OfferRound.LAUNCHES_MAX);
+    }
+
     @Override
     public boolean hasRoom() {
-        // Every offer has a cost in each round, so a large cluster has larger rounds.
-        return launched < Math.max(ROUND_INSTANCES, round.offers().size());
+        return launched < roundSize();
     }
 
     @Override
@@ -250,6 +266,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
         demands.launched(turn, instance);
         moves.launched(instance);
         launched++;
+        launches.merge(id, 1, Integer::sum);
         var history = state.history(id);
         history.delay().ifPresent(delay -> state.put(id, history.with(Optional.of(delay.afterLaunch(turn.now())))));
         return instance;

@@ -80,9 +80,7 @@ public final class ServiceEngine {
             demands.everyAgent().update(changed);
             planner.lostAgents().update(changed);
         }
-        if (event instanceof SchedulerEvent.Update || event instanceof SchedulerEvent.AgentsChanged) {
-            planner.statusReceived();
-        }
+        planner.received(event);
         if (event instanceof SchedulerEvent.StopRequested request) {
             planner.owners().volumeMoves(request, turn.now());
         }

@@ -3,6 +3,7 @@ package io.moorage.service.engine;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.rules.VolumeChangeRules;
 import io.moorage.service.engine.stored.App;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,9 +45,6 @@ final class ServicePlanner implements EventDispatcher.Planner {
     /** The instances whose volumes get names in one turn, apart from the rest of one service. After an upgrade, all are due at once. */
     private static final int MIGRATIONS_MAX = 100;
 
-    /** Planning visits every instance, so a larger app is planned once for all status updates that are waiting. */
-    private static final int PLANNED_PER_STATUS_MAX = 100;
-
     private final ServiceState state;
     private final Reconciliation<Instance> reconciliation;
     private final LaunchQueue<AppId> queue;
@@ -54,6 +53,12 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private final AppDemand demands;
     private final WakeTimer timer = new WakeTimer();
     private final Alarms<AppId> reviews = new Alarms<>();
+    private final PlanPacer pacer = new PlanPacer();
+    private final LaunchTurns turns = new LaunchTurns();
+    
+    /** The apps whose launches in this turn need more than a smaller count in the queue. */
+    private final Set<AppId> planAtOnce = new HashSet<>();
+
     private final Evacuations agents;
     private final LostAgents lost = new LostAgents();
     private final SingleInstances singles = new SingleInstances();
@@ -71,7 +76,6 @@ final class ServicePlanner implements EventDispatcher.Planner {
 
     private int healthRecords;
     private int migrations;
-    private boolean handlingStatus;
 
     ServicePlanner(
             ServiceState state,
@@ -138,12 +142,27 @@ final class ServicePlanner implements EventDispatcher.Planner {
         queue.ripen(turn.now());
         var wanted = queue.ready().stream()
                 .map(ready -> delay(ready.key(), turn.now()).isPresent() ? new Launchable<>(ready.key(), 1) : ready)
-                .sorted(Comparator.comparing(ready -> wakingSince(ready.key())))
+                .sorted(Comparator.<Launchable<AppId>, Instant>comparing(ready -> wakingSince(ready.key()))
+                        .thenComparing(turns.order(queue.counts().values())))
                 .toList();
-        new InstancePlacement(
-                        state, ledgers, demands, moves, turn, state.volumes().cleanUp(turn, offers))
-                .run(wanted);
+        var placement = new InstancePlacement(
+                state, ledgers, demands, moves, turn, state.volumes().cleanUp(turn, offers));
+        placement.run(wanted);
+        placement.launches().forEach((id, count) -> launched(turn, id, count));
         resizes.offered();
+    }
+
+    /** Keeps the queue right until the app's next plan. */
+    private void launched(Turn turn, AppId id, int count) {
+        turns.served(id);
+        var definition = state.launchVersion(id).orElseThrow().definition();
+        if (state.history(id).delay().isPresent() || moves.busy(id) || definition.resident() || definition.indexed()) {
+            planAtOnce.add(id);
+        } else {
+            int left = Math.max(0, queue.count(id) - count);
+            wait(turn, id, left, turn.now());
+            demands.planned(turn, id, left, Optional.empty());
+        }
     }
 
     /** Services whose requests have no instance at all get room first, in the order in which they woke. */
@@ -211,9 +230,13 @@ final class ServicePlanner implements EventDispatcher.Planner {
         return new TreeMap<>(queue.counts());
     }
 
-    /** Notes that the current turn handles a status update, or another event that comes in bursts. */
-    void statusReceived() {
-        handlingStatus = true;
+    /** Notes the event of the current turn, unless that handles a request. */
+    void received(SchedulerEvent event) {
+        boolean burst = event instanceof SchedulerEvent.Update
+                || event instanceof SchedulerEvent.Offers
+                || event instanceof SchedulerEvent.AgentsChanged
+                || event instanceof SchedulerEvent.AgentRecovered;
+        pacer.begin(burst ? PlanPacer.Cause.BURST : PlanPacer.Cause.OTHER);
     }
 
     int waiting(AppId id) {
@@ -240,7 +263,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
             ids.forEach(id -> plan(turn, id));
             deployments.advance(ids);
         }
-        handlingStatus = false;
+        pacer.endTurn();
         queue.ripen(turn.now());
         if (reconciliation.subscribed()) {
             state.volumes()
@@ -261,12 +284,14 @@ final class ServicePlanner implements EventDispatcher.Planner {
             return;
         }
         var now = turn.now();
-        if (handlingStatus && state.tracker().count(id) > PLANNED_PER_STATUS_MAX) {
-            reviews.set(id, Optional.of(now));
+        var app = state.app(id);
+        var later = app.filter(known -> !planAtOnce.remove(id))
+                .flatMap(known -> pacer.postponement(known, state.instanceCount(id), now));
+        if (later.isPresent()) {
+            reviews.set(id, later);
             demands.keepPlaces(turn, id, queue.count(id));
             return;
         }
-        var app = state.app(id);
         if (migrations >= MIGRATIONS_MAX) {
             reviews.set(id, Optional.of(now));
             return;
@@ -344,6 +369,9 @@ final class ServicePlanner implements EventDispatcher.Planner {
         wakeAt(owners.reviewAt());
         wakeAt(plan.reviewAt());
         app.ifPresent(known -> recordHealth(known, now));
+        app.ifPresentOrElse(
+                known -> reviewAt = pacer.planned(known, state.instanceCount(id), reviewAt, now),
+                () -> pacer.remove(id));
         reviews.set(id, Optional.of(reviewAt).filter(Instant.MAX::isAfter));
     }
 
@@ -475,6 +503,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         queue.set(id, count, notBefore, false, turn.now());
         if (count == 0) {
             ledgers.close(id);
+            turns.remove(id);
         } else {
             ledgers.open(id, turn.now());
         }

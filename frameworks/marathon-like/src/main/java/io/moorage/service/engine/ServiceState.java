@@ -56,6 +56,7 @@ public final class ServiceState {
     private final List<EngineListener> listeners = new ArrayList<>();
     private final Map<Integer, Integer> servicePortUses = new HashMap<>();
     private final InstanceTracker<AppId, Instance> instances = new InstanceTracker<>(Instance::appId);
+    private final InstanceCounts counts = new InstanceCounts();
     private final Map<String, Deployment> deployments = new LinkedHashMap<>();
     private final Map<AppId, AppHistory> histories = new TreeMap<>();
     private final StateWriter writer = new StateWriter();
@@ -359,7 +360,7 @@ public final class ServiceState {
     }
 
     void put(Instance instance) {
-        var before = instances.put(instance);
+        var before = track(instance);
         if (!before.equals(Optional.of(instance))) {
             listeners.forEach(listener -> listener.instanceChanged(before, Optional.of(instance)));
             writer.put(StateKey.INSTANCE.of(instance.taskId()), () -> StateCodec.write(instance));
@@ -374,6 +375,7 @@ public final class ServiceState {
     }
 
     void remove(Instance instance) {
+        instances.find(instance.taskId()).ifPresent(known -> counts.add(known, -1));
         instances.remove(instance);
         listeners.forEach(listener -> listener.instanceChanged(Optional.of(instance), Optional.empty()));
         notifyIfTerminated(instance.appId());
@@ -462,7 +464,18 @@ public final class ServiceState {
     }
 
     void restore(Instance instance) {
-        instances.put(instance);
+        track(instance);
+    }
+
+    private Optional<Instance> track(Instance instance) {
+        var before = instances.put(instance);
+        before.ifPresent(known -> counts.add(known, -1));
+        counts.add(instance, 1);
+        return before;
+    }
+
+    public InstanceCounts counts() {
+        return counts;
     }
 
     void restore(Deployment deployment) {
@@ -492,7 +505,7 @@ public final class ServiceState {
 
     boolean inUse(AppId id) {
         return apps.containsKey(id.value())
-                || !instances(id).isEmpty()
+                || instanceCount(id) > 0
                 || !deploymentsOf(id).isEmpty();
     }
 

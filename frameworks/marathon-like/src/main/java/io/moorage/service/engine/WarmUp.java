@@ -43,6 +43,6 @@ record WarmUp(ServiceState state) {
     }
 
     private boolean olderServe(App app) {
-        return state.instances(app.id()).stream().anyMatch(one -> one.serves() && !app.matches(one));
+        return state.counts().olderServe(app);
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+
 
 /** The framework's Prometheus metrics. They are totals without IDs, because {@code /metrics} is not filtered by role. */
 final class ServiceMetrics {
@@ -43,13 +43,9 @@ final class ServiceMetrics {
                 gauge(
                         "instances_unhealthy",
                         "Instances that fail a health check.",
-                        state.instances().stream()
-                                .filter(instance -> !instance.healthy().orElse(true))
-                                .count())));
-        var byCondition =
-                state.instances().stream().collect(Collectors.groupingBy(Instance::condition, Collectors.counting()));
+                        state.counts().unhealthy())));
         for (var condition : Instance.Condition.values()) {
-            metrics.add(gauge("instances", "Launched instances.", byCondition.getOrDefault(condition, 0L))
+            metrics.add(gauge("instances", "Launched instances.", state.counts().in(condition))
                     .withLabel("state", condition.name().toLowerCase(Locale.ROOT)));
         }
         eventsByType.forEach(

@@ -51,7 +51,11 @@ public record App(
 
     /** Returns whether the instance has this configuration, so that it need not be replaced. */
     public boolean matches(Instance instance) {
-        return configVersion.equals(instance.configVersion()) || sameConfigs.contains(instance.configVersion());
+        return hasConfig(instance.configVersion());
+    }
+
+    public boolean hasConfig(Instant launchedWith) {
+        return configVersion.equals(launchedWith) || sameConfigs.contains(launchedWith);
     }
 
     /** Returns whether the autoscaler changed the count while this version's deployment was on hold. */
