@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -38,7 +39,9 @@ final class ClusterSnapshot {
     /** The regions of the agents, the masters' first. */
     final List<String> regions;
 
-    final List<Running> running = new ArrayList<>();
+    /** The number of tasks on the agents. */
+    int tasks;
+
 
     /** The work with a time limit that has a place but no tasks yet. A hold that ignored it would promise too late a start, or none. */
     final List<Occupant> starting = new ArrayList<>();
@@ -65,6 +68,9 @@ final class ClusterSnapshot {
     private final Set<List<?>> brokenGroups;
 
     private final Map<Claimant, long[]> gained = new LinkedHashMap<>();
+    private final List<AgentSpace> inAgentOrder;
+    private final Map<TaskKey, Running> leavingAtStart = new LinkedHashMap<>();
+    private @Nullable List<Running> running;
     private @Nullable FairShares shares;
     private @Nullable Map<TaskKey, Releases.Elastic> elastic;
     private @Nullable List<Running> finite;
@@ -111,8 +117,14 @@ final class ClusterSnapshot {
             spaces.add(space);
             free = Vectors.plus(free, space.free);
             most = Vectors.plus(most, Vectors.minus(axes.regular(agent.unused()), most));
-            agent.tasks().values().forEach(task -> add(task, space));
+            tasks += agent.tasks().size();
+            for (var task : agent.tasks().values()) {
+                if (isLeaving(task)) {
+                    addLeaving(task, space);
+                }
+            }
         }
+        inAgentOrder = List.copyOf(spaces);
         mostFree = most;
         spaces.sort(Comparator.comparing((AgentSpace space) -> space.preference)
                 .thenComparingDouble(space -> axes.dominant(space.free))
@@ -164,36 +176,59 @@ final class ClusterSnapshot {
         return view.config().allocation().domain().map(FaultDomain::region).orElse("");
     }
 
-    private void add(LiveTask task, AgentSpace space) {
+    private Optional<Running> active(LiveTask task, AgentSpace space) {
         var framework = view.live().frameworks().get(task.key().frameworkId());
         if (framework == null
                 || task.latest().terminal()
                 || task.info().resources().anyRevocable()) {
-            return;
+            return Optional.empty();
         }
         var one = new Running(
                 task, framework.info(), space, axes.plain(task.info().resources()), now);
         one.onTurn = one.finite && onTurn.contains(task.key());
         one.onEveryAgent = everyAgent.includes(view, task);
-        if (isLeaving(task)) {
-            if (!ReplacementHolds.length(view.state(), task).isZero() && !releases.isHandingOver(task.key())) {
-                return;
+        return Optional.of(one);
+    }
+
+    private void addLeaving(LiveTask task, AgentSpace space) {
+        active(task, space)
+                .filter(one ->
+                        ReplacementHolds.length(view.state(), task).isZero() || releases.isHandingOver(task.key()))
+                .ifPresent(one -> {
+                    one.leaving = true;
+                    space.soon = Vectors.plus(space.soon, one.frees);
+                    leavingAtStart.put(task.key(), one);
+                });
+    }
+
+    /** Returns the active tasks. A pass in which all work fits does not need them. */
+    List<Running> running() {
+        if (running == null) {
+            var all = new ArrayList<Running>(tasks);
+            for (var space : inAgentOrder) {
+                for (var task : space.agent.tasks().values()) {
+                    var one = isLeaving(task)
+                            ? Optional.ofNullable(leavingAtStart.get(task.key()))
+                            : active(task, space).map(this::addToGroup);
+                    one.ifPresent(all::add);
+                }
             }
-            one.leaving = true;
-            space.soon = Vectors.plus(space.soon, one.frees);
+            running = all;
         }
-        running.add(one);
-        if (!one.leaving) {
-            Running.groupOf(task).ifPresent(key -> {
-                one.group = groups.computeIfAbsent(key, same -> new ArrayList<>());
-                one.group.add(one);
-            });
-        }
+        return running;
+    }
+
+    private Running addToGroup(Running one) {
+        Running.groupOf(one.task).ifPresent(key -> {
+            one.group = groups.computeIfAbsent(key, same -> new ArrayList<>());
+            one.group.add(one);
+        });
+        return one;
     }
 
     boolean isLeaving(LiveTask task) {
         return Releases.isStopping(view, task)
-                || asked.contains(task.key())
+                || (!asked.isEmpty() && asked.contains(task.key()))
                 || (!brokenGroups.isEmpty()
                         && Running.groupOf(task).filter(brokenGroups::contains).isPresent());
     }
@@ -230,7 +265,8 @@ final class ClusterSnapshot {
     }
 
     List<Running> leaving() {
-        return running.stream().filter(task -> task.leaving).toList();
+        return (running == null ? leavingAtStart.values() : running)
+                .stream().filter(task -> task.leaving).toList();
     }
 
     /** Returns whether a task that was preempted for the role is still running. */
@@ -247,7 +283,7 @@ final class ClusterSnapshot {
     /** Returns the tasks that end by themselves: the earliest time limit first, and those without one last. */
     List<Running> finite() {
         if (finite == null) {
-            finite = running.stream()
+            finite = running().stream()
                     .filter(task -> task.finite)
                     .sorted(Comparator.comparing(task -> task.end))
                     .toList();

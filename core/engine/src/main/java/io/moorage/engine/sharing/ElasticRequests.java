@@ -36,7 +36,7 @@ final class ElasticRequests {
         if (!anyElastic || !plan.reached(due)) {
             return;
         }
-        var tasks = cluster.running.stream()
+        var tasks = cluster.running().stream()
                 .filter(task -> !task.leaving
                         && !task.owner.equals(work.claimant)
                         && Optional.ofNullable(cluster.elastic().get(task.task.key()))
@@ -78,7 +78,7 @@ final class ElasticRequests {
         var quota = cluster.quotaHeld.without(cluster.leaving());
         var spare = new ArrayList<Running>();
         var taken = new IdentityHashMap<Object, Integer>();
-        var candidates = cluster.running.stream()
+        var candidates = cluster.running().stream()
                 .filter(task -> !task.leaving
                         && !task.finite
                         && !task.owner.equals(work.claimant)

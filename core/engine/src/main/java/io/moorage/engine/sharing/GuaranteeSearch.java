@@ -56,7 +56,7 @@ final class GuaranteeSearch {
     /** The size of the tasks is unknown, so it makes as much room as possible on one agent, and then on the next. */
     private void placeLargestParts(Resources need) {
         var rest = need;
-        sparesEveryAgent = cluster.running.stream().anyMatch(task -> task.onEveryAgent);
+        sparesEveryAgent = cluster.running().stream().anyMatch(task -> task.onEveryAgent);
         for (int parts = 0; parts < PARTS_MAX && !rest.isEmpty() && !place(rest, 1); parts++) {
             var part = search(demand.work(cluster, permitted, rest, 1)).largestPart();
             if (!part.isEmpty() && place(part, 1)) {

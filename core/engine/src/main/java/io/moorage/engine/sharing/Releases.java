@@ -189,7 +189,8 @@ final class Releases {
     static boolean isStopping(View view, LiveTask task) {
         return task.latest().terminal()
                 || task.latest() == TaskState.TASK_KILLING
-                || view.decided().killIntents().containsKey(task.key());
+                || (!view.decided().killIntents().isEmpty()
+                        && view.decided().killIntents().containsKey(task.key()));
     }
 
     /** Returns when a request or a refusal next expires. */

@@ -86,7 +86,7 @@ final class RoomSearch {
         // If quota is what is short, free resources do not help, and only victims under the same limit do.
         quotaShort = !Vectors.covers(cluster.quota.bound(work.role(), leaving), work.unit);
         var scope = quotaShort ? cluster.quota.shortLimit(work.role(), work.unit) : Optional.<Role>empty();
-        for (var task : cluster.running) {
+        for (var task : cluster.running()) {
             if (scope.filter(role -> !task.task.role().within(role)).isEmpty()
                     && Vectors.overlap(task.frees, work.unit)
                     && mayStop(task)) {

@@ -337,7 +337,7 @@ public final class Sharing implements Handler<Command.Share> {
         if (!lines.isEmpty()) {
             var cluster = snapshot(view, agent -> unavailable(view, agent), now);
             planner(view, plan, lines, cluster).run();
-            items += cluster.spaces.size() + cluster.running.size();
+            items += cluster.spaces.size() + cluster.tasks;
         }
         new RevocablePlanner(view, state, plan, nominated, now).run();
         engaged |= !plan.revocable.claims().isEmpty();

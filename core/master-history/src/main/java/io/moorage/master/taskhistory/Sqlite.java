@@ -38,6 +38,8 @@ final class Sqlite implements AutoCloseable {
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
         // Commits survive a crash of the process, and do not compete with the registry for the disk.
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
+        // In KiB, and used only as needed. Task IDs are random, so each insert visits another page of their index.
+        config.setCacheSize(-16 * 1024);
         config.setTempStore(SQLiteConfig.TempStore.MEMORY);
         // Otherwise a row that is replaced does not fire the trigger for deletions.
         config.enableRecursiveTriggers(true);

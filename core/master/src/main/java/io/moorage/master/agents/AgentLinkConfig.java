@@ -20,6 +20,12 @@ public record AgentLinkConfig(
     /** What waits to be written to one agent at most; beyond it the agent does not read and its link is closed. */
     static final int OUTBOUND_MESSAGES_MAX = 20_000;
 
+    /** The agents that may be registering at once. */
+    static final int REGISTRATIONS_MAX = 64;
+
+    /** After this, an agent that is not registered no longer keeps others waiting. */
+    static final Duration REGISTRATION_TURN = Duration.ofSeconds(3);
+
     /** Links open at once. */
     static final int SESSIONS_MAX = 60_000;
 

@@ -41,6 +41,7 @@ public final class AgentLinks {
     private final Map<Long, AgentSession> sessions = new ConcurrentHashMap<>();
     private final Map<AgentId, AgentSession> byAgent = new ConcurrentHashMap<>();
     private final SharedEncoding shared = new SharedEncoding();
+    private final RegistrationQueue registrations = new RegistrationQueue(AgentLinkConfig.REGISTRATIONS_MAX);
     private final AtomicLong numbers = new AtomicLong();
     private volatile List<String> masters = List.of();
     private volatile String previousDefaults = PreviousDefaults.CURRENT;
@@ -214,6 +215,7 @@ public final class AgentLinks {
             epoch.ifPresent(now -> loop.insist(now, new Command.AgentLinkClosed(agentId, number, Duration.ZERO)));
             return;
         }
+        registrations.leave(number);
         byAgent.put(agentId, session);
         session.bind(agentId);
         var current = masters;
@@ -252,11 +254,16 @@ public final class AgentLinks {
     /** By the session, once, when its connection is gone. */
     void closed(AgentSession session, String reason) {
         sessions.remove(session.number());
+        registrations.leave(session.number());
         session.agentId().ifPresent(agentId -> {
             byAgent.remove(agentId, session);
             LOG.info("Agent '{}' disconnected: {}", agentId.value(), reason);
         });
         files.closed(session.number());
+    }
+
+    RegistrationQueue registrations() {
+        return registrations;
     }
 
     SharedEncoding shared() {

@@ -49,6 +49,7 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
 
     private enum Stage {
         EXPECTS_HELLO,
+        QUEUED,
         EXPECTS_REGISTER,
         AWAITS_ADMISSION,
         REGISTERED
@@ -444,6 +445,12 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
             close(sentence);
             return;
         }
+        stage = Stage.QUEUED;
+        links.registrations().enter(number, () -> context.runOnContext(nothing -> invite()));
+    }
+
+    private void invite() {
+        links.vertx().setTimer(AgentLinkConfig.REGISTRATION_TURN.toMillis(), timer -> links.registrations().leave(number));
         stage = Stage.EXPECTS_REGISTER;
         send(new ToAgent.Leading(
                 links.masterVersion(),

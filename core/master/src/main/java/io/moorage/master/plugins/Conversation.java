@@ -221,7 +221,7 @@ final class Conversation {
     /** What it will not decide about soon, others may use. */
     void giveBack(List<PluginWork.DeliverOffers> kept) {
         for (var blocked : kept) {
-            var offers = blocked.offers().ids();
+            var offers = blocked.ids();
             LOG.warn(
                     "Plugin '{}' has not returned from a callback within {}; releasing its offers ({}).",
                     plugin.id().value(),

@@ -340,7 +340,7 @@ final class PluginRunner {
         }
         var blocked = work.takeOffers();
         if (underWay.get() instanceof PluginWork.DeliverOffers offers
-                && !offers.offers().held()
+                && !offers.held()
                 && underWay.compareAndSet(offers, null)) {
             blocked.add(offers);
         }

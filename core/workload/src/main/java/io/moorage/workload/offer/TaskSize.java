@@ -25,7 +25,12 @@ public final class TaskSize {
     private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
         @Override
         protected RecordComponent[] computeValue(Class<?> type) {
-            return type.getRecordComponents();
+            var components = type.getRecordComponents();
+            for (var component : components) {
+                // Spares each call a check of the caller.
+                component.getAccessor().trySetAccessible();
+            }
+            return components;
         }
     };
 
@@ -38,12 +43,12 @@ public final class TaskSize {
 
     private static long bytes(Object value) {
         return switch (value) {
-            case String text -> ofLength(text.getBytes(StandardCharsets.UTF_8).length);
-            case Id id -> bytes(id.value());
-            case Blob blob -> ofLength(blob.length());
             case Optional<?> optional -> optional.isEmpty() ? 0 : bytes(optional.get());
-            case Collection<?> items -> ofItems(items);
-            case Map<?, ?> map -> bytes(map.keySet()) + bytes(map.values());
+            case String text -> ofLength(text.getBytes(StandardCharsets.UTF_8).length);
+            case Blob blob -> ofLength(blob.length());
+            case Collection<?> items -> items.isEmpty() ? HEADER_BYTES : ofItems(items);
+            case Map<?, ?> map -> map.isEmpty() ? HEADER_BYTES : ofItems(map.keySet()) + ofItems(map.values());
+            case Id id -> bytes(id.value());
             case Record record -> ofRecord(record);
             default -> SCALAR_BYTES;
         };

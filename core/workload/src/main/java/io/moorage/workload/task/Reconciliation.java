@@ -12,6 +12,7 @@ import io.moorage.workload.Turn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Optional;
@@ -30,10 +31,16 @@ public final class Reconciliation<I extends LaunchedTask> {
      */
     public static final int GONE_PER_TURN_MAX = 500;
 
+    /** The periodic reconciliation asks about this many tasks at a time, apart from the rest of one agent. */
+    private static final int SLICE_TASKS = 2_000;
+
+    private static final Duration SLICE_PAUSE = Duration.ofSeconds(1);
+
     private final InstanceTracker<?, I> tracker;
     private final InstanceListener<I> listener;
     private final Set<AgentId> unsettled;
     private final Deque<I> gone = new ArrayDeque<>();
+    private final Deque<AgentId> unasked = new ArrayDeque<>();
     private final DisplacedTasks<I> displaced;
     private boolean subscribed;
     private Instant reconcileAt = Instant.MAX;
@@ -66,6 +73,7 @@ public final class Reconciliation<I extends LaunchedTask> {
      */
     public void subscribed(Turn turn) {
         subscribed = true;
+        unasked.clear();
         reconcile(turn);
         tracker.all().stream().filter(listener::stopping).forEach(turn::kill);
     }
@@ -105,8 +113,18 @@ public final class Reconciliation<I extends LaunchedTask> {
     }
 
     private void reconcile(Turn turn) {
-        turn.reconcile(tracker.all().stream().filter(this::settled).toList());
-        reconcileAt = turn.now().plus(EVERY);
+        if (unasked.isEmpty()) {
+            unasked.addAll(tracker.agents());
+        }
+        var slice = new ArrayList<I>();
+        while (slice.size() < SLICE_TASKS && !unasked.isEmpty()) {
+            var agent = unasked.removeFirst();
+            if (!unsettled.contains(agent)) {
+                slice.addAll(tracker.on(agent));
+            }
+        }
+        turn.reconcile(slice);
+        reconcileAt = turn.now().plus(unasked.isEmpty() ? EVERY : SLICE_PAUSE);
     }
 
     /**

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -109,7 +110,10 @@ public final class ScaleBenchmark {
             await(
                     "running tasks",
                     () -> {
-                        submitted.getNow(null); // Throws if a definition was refused.
+                        if (submitted.state() == Future.State.FAILED
+                                && submitted.exceptionNow() instanceof RuntimeException refused) {
+                            throw refused;
+                        }
                         return fleet.running.get();
                     },
                     shape.tasks() * tenth / 10);

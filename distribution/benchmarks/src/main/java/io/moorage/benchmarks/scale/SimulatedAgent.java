@@ -91,6 +91,9 @@ final class SimulatedAgent {
     }
 
     void dial() {
+        if (lost) {
+            return;
+        }
         var options = new WebSocketConnectOptions()
                 .setHost("127.0.0.1")
                 .setPort(port)

@@ -1,6 +1,7 @@
 package io.moorage.master.plugins.runtime;
 
 import io.moorage.api.Blob;
+import io.moorage.api.OfferId;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The queue of one plugin's thread. Events keep their order, except that a few offers overtake a few status updates,
- * and status updates overtake many offers.
+ * status updates overtake many offers, and the offers in a long queue are joined.
  */
 public final class PluginWork {
     /** With a longer queue, offers wait their turn, or a burst of launches would hold up all of its status updates. */
@@ -67,11 +68,29 @@ public final class PluginWork {
 
     public record DeliverEvent(Incarnation incarnation, SchedulerEvent event) implements Deliver {}
 
-    /** Offers become records on the plugin's thread, for there may be many. */
-    public record DeliverOffers(Incarnation incarnation, UnrenderedOffers offers) implements Deliver {
+    /** The offers of one or more cycles. They become records on the plugin's thread, for there may be many. */
+    public record DeliverOffers(Incarnation incarnation, List<UnrenderedOffers> cycles) implements Deliver {
+        public DeliverOffers(Incarnation incarnation, UnrenderedOffers offers) {
+            this(incarnation, List.of(offers));
+        }
+
         @Override
         public SchedulerEvent event() {
-            return offers.render();
+            return new SchedulerEvent.Offers(cycles.stream()
+                    .flatMap(cycle -> cycle.render().offers().stream())
+                    .toList());
+        }
+
+        public List<OfferId> ids() {
+            return cycles.stream().flatMap(cycle -> cycle.ids().stream()).toList();
+        }
+
+        public boolean held() {
+            return cycles.stream().anyMatch(UnrenderedOffers::held);
+        }
+
+        int size() {
+            return cycles.stream().mapToInt(UnrenderedOffers::size).sum();
         }
     }
 
@@ -106,8 +125,8 @@ public final class PluginWork {
     public List<DeliverOffers> takeOffers() {
         synchronized (offers) {
             var taken = new ArrayList<>(offers);
-            taken.removeIf(some -> some.offers().held());
-            offers.removeIf(some -> !some.offers().held());
+            taken.removeIf(some -> some.held());
+            offers.removeIf(some -> !some.held());
             return taken;
         }
     }
@@ -170,25 +189,54 @@ public final class PluginWork {
     /** That item, or offers that overtake it; null for offers that somebody has taken already. */
     private @Nullable Item inTurn(Item item) {
         if (item instanceof DeliverOffers some) {
-            if (some.offers().size() > OVERTAKING_MAX && updatesFirst < UPDATES_FIRST_MAX && isUpdate(items.peek())) {
+            if (some.size() > OVERTAKING_MAX && updatesFirst < UPDATES_FIRST_MAX && isUpdate(items.peek())) {
                 updatesFirst++;
                 overtaken = item;
                 return items.poll();
             }
             updatesFirst = 0;
             synchronized (offers) {
-                return offers.peek() == some ? offers.poll() : null;
+                return offers.peek() == some ? joinLater(offers.remove()) : null;
             }
         }
         if (items.size() < OVERTAKEN_MAX && isUpdate(item)) {
             synchronized (offers) {
-                if (!offers.isEmpty() && offers.element().offers().size() <= OVERTAKING_MAX) {
+                if (!offers.isEmpty() && offers.element().size() <= OVERTAKING_MAX) {
                     overtaken = item;
                     return offers.poll();
                 }
             }
         }
         return item;
+    }
+
+    /**
+     * Behind a long queue, each cycle would offer only the few agents that the last round has given back. Such rounds cost more for
+     * each task, and cannot spread a workload. So later offers join the first, unless an event between them may concern them.
+     */
+    private DeliverOffers joinLater(DeliverOffers first) {
+        if (items.size() < OVERTAKEN_MAX || offers.isEmpty() || first.held()) {
+            return first;
+        }
+        var cycles = new ArrayList<>(first.cycles());
+        for (var item : items) {
+            if (item instanceof DeliverOffers later
+                    && later.incarnation().equals(first.incarnation())
+                    && !later.held()) {
+                if (offers.peek() == later) {
+                    cycles.addAll(offers.remove().cycles());
+                }
+            } else if (!(item instanceof DeliverEvent other && mayBeOvertaken(other.event()))) {
+                break;
+            }
+        }
+        return new DeliverOffers(first.incarnation(), cycles);
+    }
+
+    private static boolean mayBeOvertaken(SchedulerEvent event) {
+        return event instanceof SchedulerEvent.Update
+                || event instanceof SchedulerEvent.TimerFired
+                || event instanceof SchedulerEvent.Requested;
     }
 
     private static boolean isUpdate(@Nullable Item item) {

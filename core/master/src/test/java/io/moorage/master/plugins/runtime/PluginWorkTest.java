@@ -178,6 +178,30 @@ class PluginWorkTest {
     }
 
     @Test
+    void shouldJoinTheOffersOfALongQueueUpToAnEventThatMayConcernThem() throws InterruptedException {
+        // given
+        var update = new PluginWork.DeliverEvent(INCARNATION, new SchedulerEvent.Update(status()));
+        work.deliver(offers());
+        for (int i = 0; i < PluginWork.OVERTAKEN_MAX; i++) {
+            work.deliver(update);
+        }
+        work.deliver(offers());
+        work.deliver(new PluginWork.DeliverEvent(INCARNATION, new SchedulerEvent.Recovered()));
+        work.deliver(offers());
+
+        // when
+        var cycles = new ArrayList<Integer>();
+        for (var item = work.poll(); item != null; item = work.poll()) {
+            if (item instanceof PluginWork.DeliverOffers some) {
+                cycles.add(some.cycles().size());
+            }
+        }
+
+        // then
+        assertThat(cycles).containsExactly(2, 1);
+    }
+
+    @Test
     void shouldForgetThatManyWaitedOnceThePluginHasCaughtUp() throws InterruptedException {
         // given
         deliver(PluginHostConfig.EVENTS_LASTING_MAX + 1);
