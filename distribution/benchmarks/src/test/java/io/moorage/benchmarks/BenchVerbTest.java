@@ -44,6 +44,22 @@ class BenchVerbTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("packaging")
+    void shouldStartUpdateAndReplaceTasksOnSimulatedAgentsThroughAFailover() {
+        int code = moor(
+                "bench million --agents 20 --workloads 3 --instances 150 --masters 3 --with health,spread --cases update,loss,failover"
+                        .split(" ", -1));
+
+        assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
+        var json = Json.read(out.toString(StandardCharsets.UTF_8).lines().toList().getLast());
+        assertThat(json.path("tasks").asInt()).isEqualTo(450);
+        assertThat(json.fieldNames())
+                .toIterable()
+                .contains("perSecond", "updateSeconds", "replaceSeconds", "agentsBackSeconds");
+    }
+
+    @Test
     void shouldRefuseToMeasureAddressesWithoutAgents() {
         assertThat(moor("bench", "addresses", "--agents", "0")).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("Specify 1 to 1000 agents");

@@ -165,6 +165,22 @@ class AddressFeedTest {
     }
 
     @Test
+    void shouldLetOnlyNewServicesWithoutPortsWaitForALaterRound() {
+        IntStream.range(0, 39).forEach(i -> agent("other" + i));
+        var first = new ServiceAddresses("/first", new Role("shop"), List.of(), List.of());
+        var second = new ServiceAddresses("/second", new Role("shop"), List.of(), List.of());
+        publish(shop, true);
+
+        publish(shop, false, first);
+        assertKnown();
+        scene.advance(AddressFeed.PER_AGENT_UNHURRIED.multipliedBy(40));
+        assertKnown(first);
+
+        publish(shop, false, second, DB);
+        assertKnown(first, second, DB);
+    }
+
+    @Test
     void shouldWithdrawAnAddressBeforeTheKillOfTheSameBatch() {
         var task = shop.runs("t1", agent);
         shop.call(new PublishAddresses(List.of(WEB), List.of(), true));

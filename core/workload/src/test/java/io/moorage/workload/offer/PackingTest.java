@@ -99,6 +99,19 @@ class PackingTest implements Placement<String, String, Sizes> {
         assertThat(launched).hasSize(tasks);
     }
 
+    @Test
+    void shouldSpreadOverZonesAndAgentsInARoundThatIsTooLargeToCompareEveryOffer() {
+        replicas = Optional.of(List.of());
+        var offers = IntStream.range(0, 1000)
+                .mapToObj(i -> i < 800 ? offer("a" + i, 8, "a") : offer("b" + i, 8, "b"))
+                .toArray(Offer[]::new);
+
+        play(1, 400, offers);
+
+        assertThat(launched).hasSize(400).doesNotHaveDuplicates();
+        assertThat(launched).filteredOn(host -> host.startsWith("b")).hasSize(200);
+    }
+
     private static Offer withGpu(Offer offer) {
         var pool = DevicePool.of(UnitLayout.of(UnitPolicy.SHARED), DevicePool.UNIT);
         return offer.with(

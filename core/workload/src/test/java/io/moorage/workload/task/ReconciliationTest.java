@@ -12,6 +12,7 @@ import io.moorage.api.scheduler.SchedulerCall.TaskReference;
 import io.moorage.workload.Deliveries;
 import io.moorage.workload.Turn;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -108,6 +109,27 @@ class ReconciliationTest {
         assertThat(asked(early)).isEmpty();
         assertThat(asked(due)).hasSize(3);
         assertThat(reconciliation.wakeAt(due.now())).isEqualTo(due.now().plus(Reconciliation.EVERY));
+    }
+
+    @Test
+    void shouldAskForALargeClusterInSlices() {
+        // given
+        for (int i = 0; i < 5_000; i++) {
+            world.tracker.put(new World.Task("c-" + i, "c", "agent-" + i % 50));
+        }
+        reconciliation.recovered(Deliveries.turn());
+        var turn = Deliveries.turn();
+        var all = new ArrayList<String>();
+        // when
+        reconciliation.subscribed(turn);
+        while (turn.now().isBefore(NOW.plus(Reconciliation.EVERY))) {
+            assertThat(asked(turn)).hasSizeBetween(1, 2_200);
+            all.addAll(asked(turn));
+            turn = Deliveries.turn(reconciliation.wakeAt(turn.now()));
+            reconciliation.awake(turn);
+        }
+        // then
+        assertThat(all).hasSize(5_003).doesNotHaveDuplicates();
     }
 
     @Test

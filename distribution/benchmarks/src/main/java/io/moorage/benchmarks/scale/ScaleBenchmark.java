@@ -133,7 +133,11 @@ public final class ScaleBenchmark {
                 (ProcessFigures.ofThis().cpuSeconds() - ownCpuBefore) * micros,
                 "us");
         report.single("residentMib", "leader's resident memory", leader.figures().residentMib(), "MiB");
-        report.single("heapBytesPerTask", "live heap per task", (liveHeapBytes() - heapBefore) / shape.tasks(), "bytes");
+        report.single(
+                "heapBytesPerTask",
+                masters.size() == 1 ? "live heap per task" : "used heap per task, with garbage",
+                (liveHeapBytes() - heapBefore) / shape.tasks(),
+                "bytes");
         report.single(
                 "addressBytesPerAgent",
                 "addresses sent to an agent",

@@ -59,10 +59,13 @@ final class PlanPacer {
     /** Notes a plan, and returns when to plan again if it asks for that at {@code reviewAt}. */
     Instant planned(App app, int instances, Instant reviewAt, Instant now) {
         visited += instances;
-        var pause = instances <= SMALL_MAX ? Duration.ZERO : PAUSE_PER_INSTANCE.multipliedBy(instances);
+        // A plan that is due again at once has work left that did not fit into its turn.
+        var pause = instances <= SMALL_MAX || !reviewAt.isAfter(now)
+                ? Duration.ZERO
+                : PAUSE_PER_INSTANCE.multipliedBy(instances);
         pause = pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX;
         last.put(app.id(), new Planned(app.version(), now, pause));
-        return reviewAt.isAfter(now) ? latest(reviewAt, now.plus(pause)) : reviewAt;
+        return latest(reviewAt, now.plus(pause));
     }
 
     void remove(AppId id) {
