@@ -22,6 +22,7 @@
     <module>core/endpoints</module>
     <module>core/discovery</module>
     <module>core/workload</module>
+    <module>core/operator</module>
     <module>core/engine</module>
     <module>core/hosting</module>
     <module>agent/keeper</module>
@@ -48,6 +49,7 @@
     <module>plugins/directory-store</module>
     <module>plugins/s3-store</module>
     <module>frameworks/common</module>
+    <module>frameworks/service-model</module>
     <module>frameworks/marathon-like</module>
     <module>frameworks/chronos-like</module>
     <module>frameworks/batch</module>
@@ -74,6 +76,9 @@
     <module>core/master-integrations</module>
     <module>core/master-monitoring</module>
     <module>distribution/master-tests</module>
+    <module>core/cli-client</module>
+    <module>core/cli-cluster</module>
+    <module>core/cli-migration</module>
     <module>core/cli</module>
     <module>core/server</module>
     <module>core/replay</module>

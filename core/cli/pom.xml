@@ -10,37 +10,22 @@
   </parent>
   <artifactId>moorage-cli</artifactId>
   <name>Moorage :: Command line</name>
-  <description>The entry point of moor, and the commands that call a master over HTTP.</description>
+  <description>The entry point of moor, and the commands for workloads and tasks.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-zookeeper</artifactId>
+      <artifactId>moorage-cli-client</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-protocol</artifactId>
+      <artifactId>moorage-cli-cluster</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-codec</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-link</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-discovery</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-endpoints</artifactId>
+      <artifactId>moorage-cli-migration</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -50,17 +35,12 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-trust</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
       <artifactId>moorage-content</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-workload</artifactId>
+      <artifactId>moorage-operator</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -68,39 +48,14 @@
       <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-testing</artifactId>
       <version>${project.version}</version>
       <classifier>fixtures</classifier>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-zookeeper</artifactId>
-      <version>${project.version}</version>
-      <classifier>fixtures</classifier>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.dropwizard.metrics</groupId>
-      <artifactId>metrics-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial.snappy</groupId>
-      <artifactId>snappy-java</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -260,7 +260,7 @@
             </goals>
             <configuration>
               <!-- A Maven repository of these alone: what "moor publish" copies. All of it is needed to run the test kit. -->
-              <includeArtifactIds>moorage-api,moorage-workload,moorage-codec,moorage-wire,moorage-link,moorage-engine,moorage-grid,moorage-agent-engine,moorage-simulation,moorage-plugin-testkit,moorage-replay,moorage-protocol,moorage-framework-common,moorage-batch,moorage-service,moorage-pools,moorage-reclaim</includeArtifactIds>
+              <includeArtifactIds>moorage-api,moorage-workload,moorage-operator,moorage-codec,moorage-wire,moorage-link,moorage-engine,moorage-grid,moorage-agent-engine,moorage-simulation,moorage-plugin-testkit,moorage-replay,moorage-protocol,moorage-framework-common,moorage-batch,moorage-service,moorage-service-model,moorage-pools,moorage-reclaim</includeArtifactIds>
               <useRepositoryLayout>true</useRepositoryLayout>
               <copyPom>true</copyPom>
               <outputDirectory>${project.build.directory}/maven</outputDirectory>

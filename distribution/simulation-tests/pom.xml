@@ -23,7 +23,7 @@
     <!-- The frameworks get it from their host. -->
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-workload</artifactId>
+      <artifactId>moorage-operator</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

@@ -19,6 +19,11 @@
       <artifactId>moorage-framework-common</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-service-model</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- The master provides these. -->
     <dependency>
       <groupId>io.moorage</groupId>
@@ -43,6 +48,12 @@
       <artifactId>moorage-workload</artifactId>
       <version>${project.version}</version>
       <classifier>fixtures</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-operator</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -22,7 +22,7 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-workload</artifactId>
+      <artifactId>moorage-operator</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>

@@ -36,14 +36,14 @@ generate() {
 
 names=()
 outdated=no
-for pom in "$built"/maven/io/moorage/moorage-{api,workload,plugin-testkit}/*/*.pom; do
+for pom in "$built"/maven/io/moorage/moorage-{api,workload,operator,plugin-testkit}/*/*.pom; do
   names+=("${pom%.pom}")
   [ "${pom%.pom}-javadoc.jar" -nt "${pom%.pom}.jar" ] || outdated=yes
 done
 [ "$outdated" = yes ] || exit 0
 
 mkdir "$scratch/sources"
-for module in core/api core/workload plugins/plugin-testkit; do
+for module in core/api core/workload core/operator plugins/plugin-testkit; do
   sources=$scratch/sources/${module#*/}
   cp -R "$root/$module/src/main/java" "$sources"
   for source in $(internal_sources "$module"); do rm "$sources/$source"; done

@@ -21,7 +21,7 @@ trap 'rm -rf "$scratch"' EXIT
 # shellcheck source=distribution/launcher/scripts/api-jars.sh
 . "$root/distribution/launcher/scripts/api-jars.sh"
 
-for module in api workload; do
+for module in api workload operator; do
   mkdir "$scratch/$module"
   (cd "$scratch/$module" && "$JAVA_HOME/bin/jar" --extract --file "$built/lib/moorage-$module-$version.jar")
   for source in $(internal_sources "core/$module"); do

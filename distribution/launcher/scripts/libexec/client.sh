@@ -6,8 +6,9 @@
 CLIENT_COMMANDS='agents alerts batch bundles connect convert deactivate deployments describe diff drain events exec explain fields files frameworks history init jobs
   kill login logout logs maintenance mark-gone masters metrics pause priority promote ps quota reactivate reserve restart resume rm rollback run
   pool port-forward rebalance resource scale secret shares signal store top unreserve usage volume weight'
-CLIENT_JARS='moorage-cli moorage-api moorage-codec moorage-content moorage-endpoints moorage-link moorage-protocol moorage-trust
-  moorage-workload moorage-zookeeper jackson-annotations-2 jackson-core-2 jackson-databind-2 jackson-dataformat-cbor-2
+CLIENT_JARS='moorage-cli moorage-cli-client moorage-cli-cluster moorage-cli-migration moorage-api moorage-codec moorage-content
+  moorage-endpoints moorage-link moorage-operator moorage-protocol moorage-trust moorage-workload moorage-zookeeper
+  jackson-annotations-2 jackson-core-2 jackson-databind-2 jackson-dataformat-cbor-2
   jackson-datatype-jdk8-2 jackson-datatype-jsr310-2 jspecify pcollections pf4j picocli snakeyaml-engine
   commons-compress commons-io commons-lang3 conscrypt-openjdk-uber'
 

@@ -39,7 +39,9 @@ class BundledNamesTest {
                 "core/master-integrations",
                 "core/master-monitoring",
                 "core/engine",
-                "core/cli"
+                "core/cli",
+                "core/cli-client",
+                "core/cli-cluster"
             })
     void shouldNameNoBundledFrameworkKindOrRoute(String module) throws IOException {
         var found = new ArrayList<String>();

@@ -33,7 +33,7 @@ class OneModelTest {
     private static final Pattern LABEL = Pattern.compile("\"HAPROXY_|LoadBalancerLabels\\(");
 
     @ParameterizedTest
-    @ValueSource(strings = {"marathon-like", "chronos-like", "batch", "engines", "pools"})
+    @ValueSource(strings = {"marathon-like", "service-model", "chronos-like", "batch", "engines", "pools"})
     void shouldAskForTheSyntaxOnlyInReadersAndWriters(String framework) throws IOException {
         var module = "frameworks/" + framework;
         assertThat(find(module, QUESTION, READER_OR_WRITER))
@@ -43,12 +43,13 @@ class OneModelTest {
     }
 
     /** The readers are the importers, the converter, and the class that looks at a file before it is read. */
-    @Test
-    void shouldAskForTheSyntaxOnlyInTheReadersOfTheCli() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"core/cli", "core/cli-client", "core/cli-cluster", "core/cli-migration"})
+    void shouldAskForTheSyntaxOnlyInTheReadersOfTheCli(String module) throws IOException {
         var question = Pattern.compile(
                 QUESTION + "|\\b(OlderKind|OlderRejections)\\b|notation\\(\\)\\s*(==|!=|instanceof|\\.equals)");
 
-        assertThat(find("core/cli", question, Pattern.compile("(importers|convert)/.*|SkippedFiles")))
+        assertThat(find(module, question, Pattern.compile("(importers|convert)/.*|SkippedFiles")))
                 .as("Add a trait or link to Definition, and let each reader set it.")
                 .isEmpty();
     }
@@ -57,6 +58,7 @@ class OneModelTest {
     @ValueSource(
             strings = {
                 "frameworks/marathon-like",
+                "frameworks/service-model",
                 "core/discovery",
                 "core/master",
                 "core/master-history",
@@ -72,11 +74,12 @@ class OneModelTest {
                 .isEmpty();
     }
 
-    @Test
-    void shouldNotAskForTheSyntaxInTheSharedLibrary() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"core/workload", "core/operator"})
+    void shouldNotAskForTheSyntaxInTheSharedLibrary(String module) throws IOException {
         var question = Pattern.compile("options(\\(\\))?\\s*\\.origin\\(\\)\\s*\\.is(Present|Empty)");
 
-        assertThat(find("core/workload", question, READER_OR_WRITER)).isEmpty();
+        assertThat(find(module, question, READER_OR_WRITER)).isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Internal;
 import io.moorage.api.TaskInfo;
+import io.moorage.workload.operator.Operator;
 import io.moorage.workload.spec.TaskSpec;
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +25,9 @@ import java.util.zip.ZipFile;
 
 /** The API jars as {@code split-api.sh} publishes them, made from the classes on the class path. */
 final class PublishedJars {
+    private static final Map<String, Class<?>> MODULES =
+            Map.of("api", TaskInfo.class, "workload", TaskSpec.class, "operator", Operator.class);
+
     private final Path build;
     private final List<String> classPath =
             new ArrayList<>(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
@@ -31,8 +35,7 @@ final class PublishedJars {
     PublishedJars(Path root, Path build) throws Exception {
         this.build = build;
         var lib = Files.createDirectory(build.resolve("lib"));
-        for (var module :
-                Map.of("api", TaskInfo.class, "workload", TaskSpec.class).entrySet()) {
+        for (var module : MODULES.entrySet()) {
             var classes = Path.of(module.getValue()
                     .getProtectionDomain()
                     .getCodeSource()
@@ -75,8 +78,10 @@ final class PublishedJars {
     }
 
     List<Class<?>> api() throws Exception {
-        var classes = new ArrayList<>(classes("api"));
-        classes.addAll(classes("workload"));
+        var classes = new ArrayList<Class<?>>();
+        for (var module : MODULES.keySet()) {
+            classes.addAll(classes(module));
+        }
         return classes;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.Internal;
 import io.moorage.api.TaskInfo;
 import io.moorage.server.plugins.PluginProject;
+import io.moorage.workload.operator.Operator;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskSpec;
 import java.io.IOException;
@@ -29,7 +30,7 @@ class StableApiTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern TUTORIAL_CLASS = Pattern.compile("(?s)(\\w+)\\.java`:\\s+```java\n(.*?)```");
     private static final List<String> MODULES =
-            List.of("core/api", "core/workload", "plugins/plugin-testkit", "core/replay");
+            List.of("core/api", "core/workload", "core/operator", "plugins/plugin-testkit", "core/replay");
 
     private static final Map<String, String> SCAFFOLDS = new HashMap<>();
     private static PublishedJars published;
@@ -119,7 +120,9 @@ class StableApiTest {
     @Test
     void shouldPublishEveryTypeButTheInternalOnes() throws Exception {
         assertThat(published.classes("internal")).contains(SpecReader.class).allMatch(PublishedJars::isInternal);
-        assertThat(published.api()).contains(TaskInfo.class, TaskSpec.class).noneMatch(PublishedJars::isInternal);
+        assertThat(published.api())
+                .contains(TaskInfo.class, TaskSpec.class, Operator.class)
+                .noneMatch(PublishedJars::isInternal);
         assertThat(published.testKitPom()).containsOnlyOnce("<artifactId>moorage-internal</artifactId>");
     }
 

@@ -7,6 +7,7 @@ import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
 import io.moorage.testkit.SchedulerHost;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.operator.Operator;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javassist.bytecode.AccessFlag;
 import javassist.bytecode.AnnotationsAttribute;
@@ -31,17 +33,31 @@ final class ApiSignatures {
     static final String API = "api-signatures.jar";
     static final String DRIVERS = "driver-signatures.jar";
 
-    private static final List<Class<?>> ONE_PER_MODULE = List.of(TaskInfo.class, JsonText.class, SchedulerHost.class);
+    private static final List<Class<?>> ONE_PER_MODULE =
+            List.of(TaskInfo.class, JsonText.class, Operator.class, SchedulerHost.class);
     private static final Set<String> KEPT = Set.of("Signature", "Exceptions", "InnerClasses", "AnnotationDefault");
 
     private ApiSignatures() {}
 
     /** The {@code @Stable} classes of the version on the class path, without their {@code @Experimental} members. */
     static SortedMap<String, byte[]> read() throws Exception {
+        return read(module -> true);
+    }
+
+    /** The same for a release. The class path also has this checkout's modules that the release lacks, and these are left out. */
+    static SortedMap<String, byte[]> readInstalled(Path installation) throws Exception {
+        var directory = installation.toRealPath();
+        return read(module -> module.startsWith(directory));
+    }
+
+    private static SortedMap<String, byte[]> read(Predicate<Path> wanted) throws Exception {
         var classes = new TreeMap<String, byte[]>();
         for (var member : ONE_PER_MODULE) {
             var module = Path.of(
                     member.getProtectionDomain().getCodeSource().getLocation().toURI());
+            if (!wanted.test(module)) {
+                continue;
+            }
             for (var file : classFiles(module, "").entrySet()) {
                 var name = file.getKey().replace(".class", "").replace('/', '.');
                 if (isStable(Class.forName(name, false, member.getClassLoader()))) {

@@ -20,7 +20,7 @@ final class FixtureWriter {
         var release = Release.last();
         var installation = Path.of(arguments[0]);
         GoldenRecord.writeAll(release);
-        Archives.write(release.fixture(ApiSignatures.API), ApiSignatures.read());
+        Archives.write(release.fixture(ApiSignatures.API), ApiSignatures.readInstalled(installation));
         Archives.write(
                 release.fixture(ApiSignatures.DRIVERS),
                 ApiSignatures.readDrivers(

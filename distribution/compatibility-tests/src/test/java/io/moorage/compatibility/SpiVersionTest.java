@@ -18,7 +18,7 @@ class SpiVersionTest {
     @Test
     void shouldLetAPluginRequireEveryVersionThatTheApiNames() throws IOException {
         var firstUse = new TreeMap<String, Path>();
-        for (var module : List.of("core/api", "core/workload", "plugins/plugin-testkit")) {
+        for (var module : List.of("core/api", "core/workload", "core/operator", "plugins/plugin-testkit")) {
             try (var files = Files.walk(Path.of("../..", module, "src/main/java"))) {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
                     SINCE.matcher(Files.readString(file))

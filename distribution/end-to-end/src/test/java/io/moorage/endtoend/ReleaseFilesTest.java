@@ -241,7 +241,7 @@ class ReleaseFilesTest {
         var files = succeed("find", "maven/io/moorage", "-type", "f", "-printf", "%f\\n")
                 .replaceAll("-[0-9][0-9.]*[0-9](-SNAPSHOT)?", "");
 
-        for (var module : List.of("api", "workload", "plugin-testkit", "mesos-driver", "spark")) {
+        for (var module : List.of("api", "workload", "operator", "plugin-testkit", "mesos-driver", "spark")) {
             assertThat(files.lines()).contains("moorage-" + module + ".jar", "moorage-" + module + ".pom.sha1");
         }
         assertThat(files.lines()).contains("moorage.pom").noneMatch(name -> name.contains("maven-metadata-local"));

@@ -133,6 +133,15 @@ public record PluginProject(String kind, Path directory) {
         return rehearses() ? render("replay.xml") : kind.equals("operator") ? render("service.xml") : "";
     }
 
+    /** Returns the artifact that the plugin compiles against, without its prefix. */
+    private String library() {
+        return switch (kind) {
+            case "operator" -> "operator";
+            case "scheduler" -> "workload";
+            default -> "api";
+        };
+    }
+
     private boolean addsKind() {
         return kind.matches("operator|scheduler");
     }
@@ -155,7 +164,7 @@ public record PluginProject(String kind, Path directory) {
                     .replace("{{testDependency}}", template.equals("pom.xml") ? testDependency() : "")
                     .replace("{{kind}}", kind.equals("allocator") ? "plugin.kind=allocator\n" : "")
                     .replace("{{id}}", id())
-                    .replace("{{api}}", addsKind() ? "workload" : "api")
+                    .replace("{{api}}", library())
                     .replace("{{Name}}", classPrefix())
                     .replace("{{NAME}}", id().toUpperCase(Locale.ROOT).replace('-', '_'))
                     .replace("{{spi}}", SpiVersions.CURRENT)
