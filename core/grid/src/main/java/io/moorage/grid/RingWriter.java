@@ -1,9 +1,9 @@
 package io.moorage.grid;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.engine.turn.Released;
 import io.moorage.grid.GridPort.Appended;
 import io.moorage.grid.RingEntry.EncodedTurn;
-import io.moorage.link.ExponentialBackoff;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,8 +18,7 @@ final class RingWriter {
     /** What one append holds at most. */
     static final int APPEND_ENTRIES_MAX = 64;
 
-    private static final ExponentialBackoff RETRY =
-            new ExponentialBackoff(Duration.ofMillis(50), Duration.ofSeconds(5));
+    private static final BackoffPolicy RETRY = BackoffPolicy.doubling(Duration.ofMillis(50), Duration.ofSeconds(5));
     private static final int TURN_BYTES = 12;
 
     private final GridPort port;

@@ -1,5 +1,8 @@
 package io.moorage.link;
 
+import io.moorage.api.BackoffPolicy;
+import java.time.Duration;
+
 /** The protocol's version and its bounds. */
 public final class LinkProtocol {
     /** A master talks to agents of this version and the one before; the agent says its own in {@link ToMaster.Hello}. */
@@ -30,6 +33,12 @@ public final class LinkProtocol {
 
     /** Characters of an agent's hostname, and of its address. */
     public static final int HOSTNAME_LENGTH_MAX = 255;
+
+    /** The delay before an agent or a plugin host reconnects to a master. */
+    public static final BackoffPolicy RECONNECT = BackoffPolicy.doubling(Duration.ofMillis(100), Duration.ofSeconds(5));
+
+    /** The delay before an unacknowledged status update is sent again, as in Mesos. */
+    public static final BackoffPolicy RESEND = BackoffPolicy.doubling(Duration.ofSeconds(10), Duration.ofMinutes(10));
 
     private LinkProtocol() {}
 }

@@ -29,9 +29,9 @@ import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.codec.RecordCodec;
 import io.moorage.link.AddressReceiver;
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.Frame;
 import io.moorage.link.LinkMessage;
+import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
@@ -73,7 +73,7 @@ public final class SimAgent implements SimLink.End {
     private Optional<AgentEngine> engine = Optional.empty();
     private Optional<AgentId> agentId = Optional.empty();
     private Optional<Instant> wakeAt = Optional.empty();
-    private Duration pause = ExponentialBackoff.RECONNECT.first();
+    private Duration pause = LinkProtocol.RECONNECT.first();
     private boolean syncing;
     private boolean hearsStaleEpoch;
     private boolean forgetsBeginnings;
@@ -227,7 +227,7 @@ public final class SimAgent implements SimLink.End {
             return;
         }
         life++;
-        pause = ExponentialBackoff.RECONNECT.first();
+        pause = LinkProtocol.RECONNECT.first();
         var image = AgentImage.EMPTY;
         for (var record : journal.records()) {
             image = image.apply(record);
@@ -294,7 +294,7 @@ public final class SimAgent implements SimLink.End {
         files.disconnected();
         int mine = life;
         var wait = world.between(pause.dividedBy(2), pause);
-        pause = ExponentialBackoff.RECONNECT.after(pause);
+        pause = LinkProtocol.RECONNECT.after(pause);
         world.after(wait, () -> {
             if (mine != life || !links.isEmpty()) {
                 return;
@@ -316,7 +316,7 @@ public final class SimAgent implements SimLink.End {
             LinkMessage message = frame.message();
             if (message instanceof ToAgent toAgent) {
                 Epoch epoch = frame.epoch().orElseThrow(() -> world.broken("A master's frame has no epoch."));
-                pause = toAgent instanceof ToAgent.Registered ? ExponentialBackoff.RECONNECT.first() : pause;
+                pause = toAgent instanceof ToAgent.Registered ? LinkProtocol.RECONNECT.first() : pause;
                 if (toAgent instanceof ToAgent.Addresses changes) {
                     addresses.receive(changes);
                 }

@@ -1,5 +1,6 @@
 package io.moorage.repositories;
 
+import io.moorage.api.BackoffPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
  */
 final class Scanner {
     private static final int PULLS_MAX = 100;
-    private static final Duration RETRY_MAX = Duration.ofMinutes(1);
+    private static final BackoffPolicy RETRY = BackoffPolicy.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     private final Repository repository;
     private final GitClient client;
@@ -133,7 +134,6 @@ final class Scanner {
     }
 
     private Scan fail(String cause) {
-        var pause = Duration.ofSeconds(1L << Math.min(scan.failures(), 10));
-        return scan.failed(cause).dueBy(targets.now().plus(pause.compareTo(RETRY_MAX) < 0 ? pause : RETRY_MAX));
+        return scan.failed(cause).dueBy(targets.now().plus(RETRY.delay(scan.failures() + 1)));
     }
 }

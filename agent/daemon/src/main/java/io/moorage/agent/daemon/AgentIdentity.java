@@ -1,6 +1,7 @@
 package io.moorage.agent.daemon;
 
 import io.moorage.agent.daemon.AgentSettings.Address;
+import io.moorage.api.BackoffPolicy;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.Identity;
 import io.moorage.trust.IdentityKeys;
@@ -40,8 +41,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AgentIdentity {
     private static final String RENEWAL = "/moorage/v1/cluster/renewal";
-    private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
-    private static final Duration PAUSE_MAX = Duration.ofHours(1);
+    private static final BackoffPolicy RETRY = BackoffPolicy.doubling(Duration.ofSeconds(1), Duration.ofHours(1));
     private static final long RESPONSE_MILLIS = 15_000;
     private static final Logger LOG = LoggerFactory.getLogger(AgentIdentity.class);
 
@@ -49,7 +49,7 @@ final class AgentIdentity {
     private final Path file;
     private final InstantSource clock;
     private Future<Identity> renewal = Future.succeededFuture();
-    private Duration pause = PAUSE_MIN;
+    private Duration pause = RETRY.first();
     private long nextAttemptNanos = System.nanoTime();
     private volatile HttpClient client;
     private volatile Identity present;
@@ -136,12 +136,11 @@ final class AgentIdentity {
     synchronized void renewAt(Address master) {
         long now = System.nanoTime();
         if (!outdated && !present.ages(clock.instant())) {
-            pause = PAUSE_MIN;
+            pause = RETRY.first();
             nextAttemptNanos = now;
         } else if (renewal.isComplete() && now - nextAttemptNanos >= 0) {
             nextAttemptNanos = now + pause.toNanos();
-            pause = Collections.min(
-                    List.of(pause.multipliedBy(2), present.lifetime().dividedBy(10), PAUSE_MAX));
+            pause = Collections.min(List.of(RETRY.after(pause), present.lifetime().dividedBy(10)));
             renewNow(master);
         }
     }

@@ -6,7 +6,6 @@ import io.moorage.api.Epoch;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.link.ExecFrame;
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
 import io.moorage.link.FrameSender;
@@ -112,7 +111,7 @@ final class MasterLink implements AutoCloseable {
     private final Random jitter;
     private volatile @Nullable Open open;
     private Optional<Address> redirected = Optional.empty();
-    private Duration pause = ExponentialBackoff.RECONNECT.first();
+    private int failures;
     private int next;
     private long lastLinkId;
     private boolean closed;
@@ -280,7 +279,7 @@ final class MasterLink implements AutoCloseable {
         }
         redirected = Optional.of(leader);
         electedAttemptsLeft = ELECTED_ATTEMPTS_MAX;
-        pause = ExponentialBackoff.RECONNECT.first();
+        failures = 0;
         dial();
     }
 
@@ -458,9 +457,9 @@ final class MasterLink implements AutoCloseable {
 
     private void dialLater() {
         if (!closed) {
-            long millis = Math.max(1, (long) (pause.toMillis() * (0.5 + jitter.nextDouble() / 2)));
-            pause = ExponentialBackoff.RECONNECT.after(pause);
-            dialAfter(millis);
+            dialAfter(LinkProtocol.RECONNECT
+                    .delay(++failures, jitter.nextDouble())
+                    .toMillis());
         }
     }
 
@@ -481,7 +480,7 @@ final class MasterLink implements AutoCloseable {
             case DELIVER -> {
                 if (frame.epoch().isPresent() && frame.message() instanceof ToAgent message) {
                     // A master that leads may still refuse this agent, such as one whose machine is down, for hours.
-                    pause = message instanceof ToAgent.Registered ? ExponentialBackoff.RECONNECT.first() : pause;
+                    failures = message instanceof ToAgent.Registered ? 0 : failures;
                     deliver(connection, frame.epoch().orElseThrow(), message);
                 } else {
                     drop(connection, "The master sent a frame that has no epoch or that only agents may send.");

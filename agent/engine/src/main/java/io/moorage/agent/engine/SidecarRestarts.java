@@ -1,10 +1,10 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.ContainerId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.containerizer.ContainerEvent;
-import io.moorage.link.ExponentialBackoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * </pre>
  */
 final class SidecarRestarts {
-    static final ExponentialBackoff BACKOFF = new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+    static final BackoffPolicy BACKOFF = BackoffPolicy.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     /** A run of this length resets the delay. */
     static final Duration STABLE_RUN = Duration.ofMinutes(2);

@@ -1,6 +1,6 @@
 package io.moorage.agent.engine;
 
-import static io.moorage.link.ExponentialBackoff.RESEND;
+import static io.moorage.link.LinkProtocol.RESEND;
 
 import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;

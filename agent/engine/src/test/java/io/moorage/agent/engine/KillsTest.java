@@ -14,8 +14,8 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.containerizer.SigtermScope;
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.LaunchTerms;
+import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +76,7 @@ class KillsTest {
         // when
         var first = harness.kill("t");
         var second = kill(harness, Duration.ofSeconds(1));
-        var again = harness.after(ExponentialBackoff.RESEND.first());
+        var again = harness.after(LinkProtocol.RESEND.first());
         harness.exited("t", new ExitStatus.Signalled(15));
         var acknowledged = harness.acknowledge("t");
 

@@ -1,5 +1,6 @@
 package io.moorage.content.model;
 
+import io.moorage.api.BackoffPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -8,10 +9,10 @@ import java.util.Objects;
 
 /** The attempts of one transfer. It waits longer after each failure, or as long as the server requests. Not thread-safe. */
 public final class Retries {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-
     /** Hugging Face counts requests in windows of five minutes. */
     static final Duration PAUSE_MAX = Duration.ofMinutes(6);
+
+    private static final BackoffPolicy BACKOFF = BackoffPolicy.doubling(Duration.ofMillis(500), PAUSE_MAX);
 
     /** The wait before the next attempt. */
     public interface Pause {
@@ -66,7 +67,7 @@ public final class Retries {
                 if (++failures >= attemptsMax || requested.compareTo(PAUSE_MAX) > 0) {
                     throw new ModelException(cause + ". Check the server and the network, or retry later");
                 }
-                pause.await(Collections.max(List.of(requested, FIRST_PAUSE.multipliedBy(1L << (failures - 1)))), cause);
+                pause.await(Collections.max(List.of(requested, BACKOFF.delay(failures))), cause);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.moorage.discovery.proxy;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.discovery.catalog.MasterApi;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
@@ -44,7 +45,7 @@ public final class HostCertificates {
     private static final Logger LOG = LoggerFactory.getLogger(HostCertificates.class);
 
     /** Each request for a key is a line in the audit log, so failed ones are repeated less and less often. */
-    private static final Duration RETRY_MAX = Duration.ofMinutes(1);
+    private static final BackoffPolicy RETRY = BackoffPolicy.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     /** Only those with forward secrecy and authenticated encryption. */
     private static final List<String> CIPHERS = List.of(
@@ -161,8 +162,7 @@ public final class HostCertificates {
                 warnings.remove(host);
                 LOG.info("Loaded the certificate for '{}'.", host);
             } catch (IOException e) {
-                var doubled = retry.map(last -> last.pause().multipliedBy(2)).orElse(Duration.ofSeconds(1));
-                var pause = doubled.compareTo(RETRY_MAX) < 0 ? doubled : RETRY_MAX;
+                var pause = retry.map(Retry::pause).map(RETRY::after).orElse(RETRY.first());
                 retries.put(host, new Retry(digest, pause, System.nanoTime() + pause.toNanos()));
                 warn(host, String.valueOf(e.getMessage()));
             }

@@ -1,5 +1,6 @@
 package io.moorage.discovery.traefik;
 
+import io.moorage.api.BackoffPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,8 +17,7 @@ import java.util.stream.Collectors;
  * <p>Traefik orders no certificate for a host name that a wildcard certificate covers, whichever role has that.
  */
 final class AcmeHosts {
-    private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
-    private static final Duration PAUSE_MAX = Duration.ofHours(1);
+    private static final BackoffPolicy RETRY = BackoffPolicy.doubling(Duration.ofMinutes(1), Duration.ofHours(1));
 
     private final Map<String, Failure> failures = new HashMap<>();
     private Set<String> wanted = Set.of();
@@ -40,8 +40,7 @@ final class AcmeHosts {
         var last = Optional.ofNullable(failures.get(host));
         if (wanted.contains(host)
                 && last.filter(failure -> now.isBefore(failure.retryAt())).isEmpty()) {
-            var doubled = last.map(failure -> failure.pause().multipliedBy(2)).orElse(FIRST_PAUSE);
-            var pause = doubled.compareTo(PAUSE_MAX) < 0 ? doubled : PAUSE_MAX;
+            var pause = last.map(Failure::pause).map(RETRY::after).orElse(RETRY.first());
             failures.put(host, new Failure(cause, pause, now.plus(pause)));
         }
     }

@@ -1,11 +1,11 @@
 package io.moorage.engine.offer;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.engine.allocation.Snapshot;
 import io.moorage.engine.change.LiveChange.OffersMade;
 import io.moorage.engine.effect.Effect.PlanJudged;
 import io.moorage.engine.explain.Elsewhere;
 import io.moorage.engine.offer.Allocators.Outside;
-import io.moorage.link.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.function.LongFunction;
  * time; after each failure in a row it rests twice as long, up to a minute. The loop's own.
  */
 public final class OutsidePlans {
-    public static final ExponentialBackoff REST = new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofSeconds(60));
+    public static final BackoffPolicy REST = BackoffPolicy.doubling(Duration.ofSeconds(1), Duration.ofSeconds(60));
 
     private final Optional<Outside> outside;
     private Optional<Instant> askedAt = Optional.empty();

@@ -1,6 +1,7 @@
 package io.moorage.engine.sharing;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
@@ -21,9 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One reported demand, with what the planner remembers about it between passes. */
 final class Waiting {
-    private static final Duration DECLINED_AGENT_AVOIDED = Duration.ofMinutes(1);
-    private static final Duration FIRST_RETRY = Duration.ofMillis(250);
-    private static final int RETRY_DOUBLINGS_MAX = 8;
+    private static final BackoffPolicy AVOIDED = BackoffPolicy.doubling(Duration.ofMinutes(1), Duration.ofMinutes(256));
+    private static final BackoffPolicy RETRY = BackoffPolicy.doubling(Duration.ofMillis(250), Duration.ofSeconds(64));
     final DemandKey key;
 
     /** The order of first reports, which decides between demands that have waited equally long. */
@@ -136,9 +136,8 @@ final class Waiting {
         avoided.values().removeIf(until -> !until.isAfter(now));
         // A gang's offers are declined together, and count once.
         declines += history.retryAt.isAfter(now) ? 0 : 1;
-        long factor = 1L << Math.clamp(declines - 1, 0, RETRY_DOUBLINGS_MAX);
-        avoided.put(agentId, now.plus(DECLINED_AGENT_AVOIDED.multipliedBy(factor)));
-        history.retryAt = now.plus(FIRST_RETRY.multipliedBy(factor));
+        avoided.put(agentId, now.plus(AVOIDED.delay(declines)));
+        history.retryAt = now.plus(RETRY.delay(declines));
         if (stoppedTasks) {
             history.stopsNothingUntil = now.plus(Times.DISTRUSTED);
         }

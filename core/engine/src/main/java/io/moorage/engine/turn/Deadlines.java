@@ -74,7 +74,7 @@ import io.moorage.engine.command.Deadline;
 import io.moorage.engine.command.agents.DrainMoves;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.Decided;
-import io.moorage.link.ExponentialBackoff;
+import io.moorage.link.LinkProtocol;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -293,7 +293,7 @@ final class Deadlines {
     /** Counts from now for stored events that are in the future. */
     void begin(Instant now) {
         unreachable.move(at -> at.isAfter(now) ? now : at);
-        var latest = now.plus(ExponentialBackoff.RESEND.first());
+        var latest = now.plus(LinkProtocol.RESEND.first());
         operations.move(at -> at.isAfter(latest) ? latest : at);
     }
 

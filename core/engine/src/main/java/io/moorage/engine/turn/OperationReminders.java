@@ -4,7 +4,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.OperationId;
 import io.moorage.engine.command.Deadline;
 import io.moorage.engine.state.Decided;
-import io.moorage.link.ExponentialBackoff;
+import io.moorage.link.LinkProtocol;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class OperationReminders {
 
     void finished(FrameworkId frameworkId, OperationId operationId, Instant at) {
         acknowledged(frameworkId, operationId);
-        remind(new Deadline.OperationStatusAgain(frameworkId, operationId), at, ExponentialBackoff.RESEND.first());
+        remind(new Deadline.OperationStatusAgain(frameworkId, operationId), at, LinkProtocol.RESEND.first());
     }
 
     private void remind(Deadline.OperationStatusAgain again, Instant from, Duration pause) {
@@ -87,7 +87,7 @@ final class OperationReminders {
             remind(
                     first.getValue(),
                     now,
-                    ExponentialBackoff.RESEND.after(first.getKey().pause()));
+                    LinkProtocol.RESEND.after(first.getKey().pause()));
         }
         return due;
     }

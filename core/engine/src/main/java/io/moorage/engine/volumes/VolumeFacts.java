@@ -1,6 +1,7 @@
 package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.VolumeMount;
 import io.moorage.engine.command.View;
 import io.moorage.engine.state.AdmittedAgent;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -133,7 +133,7 @@ public final class VolumeFacts {
                 .toList();
         return failures.isEmpty()
                 || elapsed(
-                        Collections.min(List.of(first.multipliedBy(1L << (failures.size() - 1)), longest)),
+                        BackoffPolicy.doubling(first, longest).delay(failures.size()),
                         failures.getLast().at(),
                         now);
     }

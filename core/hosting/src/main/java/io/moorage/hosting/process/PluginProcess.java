@@ -10,6 +10,7 @@ import io.moorage.hosting.UnpackedZips;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
+import io.moorage.link.LinkProtocol;
 import io.moorage.link.previous.PreviousRelease;
 import io.moorage.trust.KnownAuthorities;
 import java.io.IOException;
@@ -36,9 +37,6 @@ import org.jspecify.annotations.Nullable;
 public final class PluginProcess implements AutoCloseable {
     private static final int SILENT_CHECKS_MAX = 5;
 
-    static final Duration PAUSE_MIN = Duration.ofMillis(100);
-    static final Duration PAUSE_MAX = Duration.ofSeconds(5);
-
     /** How long a callback may go on after the link is lost. */
     static final Duration STUCK_MAX = Duration.ofSeconds(10);
 
@@ -52,7 +50,7 @@ public final class PluginProcess implements AutoCloseable {
     private final CountDownLatch ending = new CountDownLatch(1);
     private volatile @Nullable MasterConnection current;
     private String lastSaid = "";
-    private Duration pause = PAUSE_MIN;
+    private int failures;
 
     /**
      * What a process hosts, and for whom.
@@ -178,7 +176,7 @@ public final class PluginProcess implements AutoCloseable {
         while (true) {
             switch (connection.next()) {
                 case ToHost.Welcome welcome -> {
-                    pause = PAUSE_MIN;
+                    failures = 0;
                     lastSaid = "";
                     say.accept("Connected to the master (%s); hosting plugin '%s' in this process."
                             .formatted(welcome.masterVersion(), plugin.id().value()));
@@ -197,9 +195,8 @@ public final class PluginProcess implements AutoCloseable {
     }
 
     private void awaitNextDial() throws InterruptedException {
-        long millis = (long) (pause.toMillis() * (0.5 + jitter.nextDouble() / 2));
-        pause = pause.multipliedBy(2).compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : pause.multipliedBy(2);
-        boolean ends = ending.await(millis, TimeUnit.MILLISECONDS);
+        var pause = LinkProtocol.RECONNECT.delay(++failures, jitter.nextDouble());
+        boolean ends = ending.await(pause.toMillis(), TimeUnit.MILLISECONDS);
         assert !ends || ending.getCount() == 0; // It may also be closed just after the wait.
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master.grid;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.codec.CodecException;
 import io.moorage.engine.turn.Released;
 import io.moorage.grid.Attachment;
@@ -11,7 +12,6 @@ import io.moorage.grid.RingBounds;
 import io.moorage.grid.RingEntry;
 import io.moorage.grid.TermWriter;
 import io.moorage.grid.WriterStatus;
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.master.grid.GridStatus.Phase;
 import io.moorage.master.grid.Handover.Handed;
 import java.io.IOException;
@@ -41,8 +41,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MasterGrid implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MasterGrid.class);
-    private static final ExponentialBackoff RETRY =
-            new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofSeconds(60));
+    private static final BackoffPolicy RETRY = BackoffPolicy.doubling(Duration.ofSeconds(1), Duration.ofSeconds(60));
     private static final long CLOSE_SECONDS = 5;
     private static final long STATUS_SECONDS = 10;
 

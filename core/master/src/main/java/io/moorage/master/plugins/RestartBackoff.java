@@ -1,6 +1,6 @@
 package io.moorage.master.plugins;
 
-import io.moorage.link.ExponentialBackoff;
+import io.moorage.api.BackoffPolicy;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -10,19 +10,15 @@ final class RestartBackoff {
     /** After so long without a stop the next one is a first one. */
     static final Duration FORGIVEN_AFTER = Duration.ofMinutes(5);
 
-    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(Duration.ofSeconds(1), MAX);
+    private static final BackoffPolicy BACKOFF = BackoffPolicy.doubling(Duration.ofSeconds(1), MAX);
 
-    private Duration wait = Duration.ZERO;
+    private int repeats;
     private Instant lastStop = Instant.MIN;
 
     /** It was stopped; how long it waits. */
     Duration stopped(Instant now) {
-        if (lastStop.isBefore(now.minus(FORGIVEN_AFTER))) {
-            wait = Duration.ZERO;
-        } else {
-            wait = wait.isZero() ? BACKOFF.first() : BACKOFF.after(wait);
-        }
+        repeats = lastStop.isBefore(now.minus(FORGIVEN_AFTER)) ? 0 : repeats + 1;
         lastStop = now;
-        return wait;
+        return repeats == 0 ? Duration.ZERO : BACKOFF.delay(repeats);
     }
 }

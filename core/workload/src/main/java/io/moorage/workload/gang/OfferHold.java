@@ -1,5 +1,6 @@
 package io.moorage.workload.gang;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.Filters;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * bin-packing allocator.
  */
 final class OfferHold {
-    private static final Duration FIRST = Duration.ofSeconds(2);
+    private static final BackoffPolicy LENGTH = BackoffPolicy.doubling(Duration.ofSeconds(2), GangPlacer.HOLD_MAX);
 
     private final List<Offer> offers = new ArrayList<>();
     private Optional<String> holder = Optional.empty();
@@ -44,7 +45,7 @@ final class OfferHold {
     }
 
     void begin(Turn turn, String gangId, int earlierHolds) {
-        long millisMax = Math.min(FIRST.toMillis() << Math.min(earlierHolds, 10), GangPlacer.HOLD_MAX.toMillis());
+        long millisMax = LENGTH.delay(earlierHolds + 1).toMillis();
         length = Duration.ofMillis(millisMax - turn.entropy().below(millisMax / 2));
         until = turn.now().plus(length);
         holder = Optional.of(gangId);

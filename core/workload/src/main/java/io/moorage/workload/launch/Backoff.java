@@ -1,5 +1,6 @@
 package io.moorage.workload.launch;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.Experimental;
 import io.moorage.workload.clock.ClockCorrection;
 import io.moorage.workload.offer.Verdict;
@@ -22,7 +23,7 @@ public record Backoff(Duration delay, Instant notBefore, int failures) {
      * @param before the previous backoff, or empty if there is none or it has expired
      */
     public static Backoff afterFailure(Optional<Backoff> before, BackoffPolicy policy, Instant now) {
-        var delay = before.map(backoff -> policy.next(backoff.delay)).orElseGet(policy::begin);
+        var delay = before.map(backoff -> policy.after(backoff.delay)).orElseGet(() -> policy.delay(1));
         return new Backoff(delay, now.plus(delay), before.map(Backoff::failures).orElse(0) + 1);
     }
 

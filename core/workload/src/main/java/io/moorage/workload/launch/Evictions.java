@@ -1,5 +1,6 @@
 package io.moorage.workload.launch;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.Experimental;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.Metric;
@@ -22,8 +23,8 @@ public final class Evictions {
     public static final int MAX = 3;
 
     private static final Duration RUN_MIN = Duration.ofSeconds(5);
-    private static final Duration REGULAR_WAIT_MIN = Duration.ofSeconds(10);
-    private static final int DOUBLINGS_MAX = 5;
+    private static final BackoffPolicy REGULAR_WAIT =
+            BackoffPolicy.doubling(Duration.ofSeconds(10), Duration.ofSeconds(320));
     private static final String SENTENCE_END = " s, idle resources are used too.";
 
     private long total;
@@ -38,7 +39,7 @@ public final class Evictions {
      * each eviction, so that a task which never finishes on idle resources gets a growing chance of regular ones.
      */
     public static Duration regularWait(int evictions) {
-        return REGULAR_WAIT_MIN.multipliedBy(1L << Math.clamp(evictions - MAX, 0, DOUBLINGS_MAX));
+        return REGULAR_WAIT.delay(evictions - MAX + 1);
     }
 
     /** Returns the explanation for a waiting task with at least {@link #MAX} evictions. */

@@ -1,6 +1,7 @@
 package io.moorage.workload.notify;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.Internal;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.IoCall.SendHttp;
@@ -33,8 +34,8 @@ public final class WebhookOutbox {
     static final int MESSAGES_MAX = 20_000;
     static final int OF_SOURCE_MAX = 100;
     static final int ATTEMPTS_MAX = 10;
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
-    public static final Duration RETRY_MAX = FIRST_RETRY.multipliedBy(1L << (ATTEMPTS_MAX - 2));
+    public static final Duration RETRY_MAX = Duration.ofSeconds(1280);
+    private static final BackoffPolicy RETRY = BackoffPolicy.doubling(Duration.ofSeconds(5), RETRY_MAX);
 
     /** About a week, after which a message for a webhook that its source no longer has is dropped. */
     static final int ORPHAN_ATTEMPTS_MAX = 480;
@@ -199,8 +200,7 @@ public final class WebhookOutbox {
             return;
         }
         int failures = Math.max(message.failures() + 1, retry ? 0 : ATTEMPTS_MAX);
-        var delay = FIRST_RETRY.multipliedBy(1L << (Math.min(failures, ATTEMPTS_MAX - 1) - 1));
-        var failed = message.failed(failures, turn.now().plus(delay));
+        var failed = message.failed(failures, turn.now().plus(RETRY.delay(failures)));
         if (failed.exhausted() && queue(message.source()).size() > 1) {
             omit(message);
         } else {

@@ -1,10 +1,10 @@
 package io.moorage.workload.supervisor;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Backoff;
-import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateTable;
 import io.moorage.workload.task.InstanceListener;

@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
@@ -7,7 +8,6 @@ import io.moorage.framework.model.ExitMessages;
 import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Backoff;
-import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.offer.AgentLabel;
 import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.task.InstanceListener;

@@ -1,5 +1,6 @@
 package io.moorage.engines.cluster;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.engines.cluster.ComponentHistory.Failure;
@@ -8,7 +9,6 @@ import io.moorage.engines.model.Component;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Backoff;
-import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.task.InstanceListener;
 import io.moorage.workload.task.TaskEnd;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.moorage.service.model;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.CutOffStop;
 import io.moorage.api.OwnVolumes;
 import io.moorage.api.VolumeSettings;
 import io.moorage.workload.child.Owner;
-import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeSpec;

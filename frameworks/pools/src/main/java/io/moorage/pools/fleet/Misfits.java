@@ -1,5 +1,6 @@
 package io.moorage.pools.fleet;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.machine.RentedAgent;
 import io.moorage.pools.growth.DemandKey;
 import io.moorage.pools.growth.Supply;
@@ -13,16 +14,14 @@ import java.util.function.Function;
 /** The demands that one pool's machines cannot take although their type seems to fit, such as a demand for a port that they lack. */
 final class Misfits {
     /** A shortage does not show that the workload or the machine image was corrected, so only another machine can. */
-    private static final Duration FIRST_PAUSE = Duration.ofMinutes(30);
-
-    private static final int DOUBLINGS_MAX = 5;
+    private static final BackoffPolicy PAUSE = BackoffPolicy.doubling(Duration.ofMinutes(30), Duration.ofHours(16));
 
     private final Map<DemandKey, Finding> findings = new HashMap<>();
 
     /** @param seenAt when the last machine that did not take the demand was still there */
     private record Finding(String type, Backlog backlog, int pauses, Instant seenAt) {
         boolean holds(Instant now) {
-            return now.isBefore(seenAt.plus(FIRST_PAUSE.multipliedBy(1L << Math.min(pauses, DOUBLINGS_MAX))));
+            return now.isBefore(seenAt.plus(PAUSE.delay(pauses + 1)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.pools.fleet;
 
+import io.moorage.api.BackoffPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -42,6 +43,10 @@ public final class ProviderHealth {
             this.firstSeconds = firstSeconds;
             this.maxSeconds = maxSeconds;
         }
+
+        BackoffPolicy retry() {
+            return BackoffPolicy.doubling(Duration.ofSeconds(firstSeconds), Duration.ofSeconds(maxSeconds));
+        }
     }
 
     private record Key(Step step, String type) {}
@@ -63,13 +68,12 @@ public final class ProviderHealth {
             var key = new Key(step, type);
             var old = failures.get(key);
             int count = old == null ? 1 : old.count() + 1;
-            long seconds = Math.min(step.maxSeconds, step.firstSeconds << Math.min(count - 1, 16));
             var text = "%s%s: %s"
                     .formatted(
                             step.action,
                             type.isEmpty() ? "" : " of type '%s'".formatted(type),
                             message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX)));
-            failures.put(key, new Failure(count, now.plusSeconds(seconds), text));
+            failures.put(key, new Failure(count, now.plus(step.retry().delay(count)), text));
             if (step == Step.JOIN) {
                 setBack(type, now);
             }

@@ -1,5 +1,6 @@
 package io.moorage.pools.growth;
 
+import io.moorage.api.BackoffPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -9,8 +10,7 @@ import java.util.stream.Collectors;
 
 /** Pauses renting for a demand whose machines are returned unused again and again, such as one whose framework declines them. */
 public final class UnusedRentals {
-    private static final Duration FIRST_PAUSE = Duration.ofMinutes(5);
-    private static final int DOUBLINGS_MAX = 6;
+    private static final BackoffPolicy PAUSE = BackoffPolicy.doubling(Duration.ofMinutes(5), Duration.ofMinutes(320));
     private static final Duration MEMORY = Duration.ofDays(1);
 
     private final Map<DemandKey, Rounds> rounds = new HashMap<>();
@@ -18,8 +18,7 @@ public final class UnusedRentals {
     private record Rounds(int count, Instant last) {
         /** One unused round is normal: other resources became free while the machine started. */
         boolean pauses(Instant now) {
-            return count > 1
-                    && now.isBefore(last.plus(FIRST_PAUSE.multipliedBy(1L << Math.min(count - 2, DOUBLINGS_MAX))));
+            return count > 1 && now.isBefore(last.plus(PAUSE.delay(count - 1)));
         }
     }
 

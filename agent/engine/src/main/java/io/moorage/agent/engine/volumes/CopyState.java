@@ -1,5 +1,6 @@
 package io.moorage.agent.engine.volumes;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.link.volume.VolumeCopy;
 import io.moorage.link.volume.VolumeCopy.SnapshotResult;
 import java.time.Duration;
@@ -7,8 +8,7 @@ import java.util.Optional;
 
 /** A copy's record, with what the agent knows about it only in memory. Times are uptimes. */
 final class CopyState {
-    private static final Duration RETRY_FIRST = Duration.ofSeconds(2);
-    private static final int DOUBLINGS_MAX = 7;
+    private static final BackoffPolicy RETRY = BackoffPolicy.doubling(Duration.ofSeconds(2), Duration.ofSeconds(256));
 
     LocalCopy stored;
     long usedBytes;
@@ -38,7 +38,7 @@ final class CopyState {
     /** A failure is not saved: the disk may be full, and a restart fails an unfinished transfer anyway. */
     void fail(String error, Duration uptime) {
         stored = stored.with(new VolumeCopy.Transfer(stored.moveId(), VolumeCopy.Phase.FAILED, 0, error));
-        retryAt = uptime.plus(RETRY_FIRST.multipliedBy(1L << Math.min(failures++, DOUBLINGS_MAX)));
+        retryAt = uptime.plus(RETRY.delay(++failures));
     }
 
     VolumeCopy report() {

@@ -1,11 +1,11 @@
 package io.moorage.master.plugins.runtime;
 
+import io.moorage.api.BackoffPolicy;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
-import io.moorage.link.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class HeldOffers {
 
     private final Duration held;
     private final Map<OfferId, Instant> since = new LinkedHashMap<>();
-    private final ExponentialBackoff refusals;
+    private final BackoffPolicy refusals;
     private Duration refused;
 
     /** What is to be refused for the plugin. */
@@ -34,7 +34,7 @@ public final class HeldOffers {
 
     public HeldOffers(Duration held) {
         this.held = held;
-        this.refusals = new ExponentialBackoff(held.multipliedBy(REFUSED_TIMES), REFUSED_MAX);
+        this.refusals = BackoffPolicy.doubling(held.multipliedBy(REFUSED_TIMES), REFUSED_MAX);
         this.refused = refusals.first();
     }
 
