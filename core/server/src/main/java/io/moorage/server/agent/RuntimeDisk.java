@@ -49,7 +49,7 @@ final class RuntimeDisk implements HostDisk {
         var engines = new EngineInstallations(users, Path.of("/etc/passwd"), Path.of("/var/tmp"));
         var temporary = new OldTemporaryFiles(teamFiles, InstantSource.system());
         caches = List.of(
-                new DiskCache(downloads::usedBytes, downloads::freeSpaceOn),
+                new DiskCache(downloads::usedBytes, downloads::removeOne),
                 new DiskCache(python::usedBytes, python::removeOne),
                 new DiskCache(layers::usedBytes, layers::removeOne),
                 new DiskCache(engines::measure, disk -> managed && engines.removeOne(disk)),

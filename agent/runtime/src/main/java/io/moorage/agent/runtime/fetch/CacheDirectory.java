@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +16,6 @@ final class CacheDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(CacheDirectory.class);
 
     private final Path directory;
-    private final AtomicLong names = new AtomicLong();
 
     CacheDirectory(Path directory) {
         this.directory = directory;
@@ -33,10 +31,6 @@ final class CacheDirectory {
                 LOG.warn("Cannot clear the fetcher cache '{}': {}.", directory, e.toString());
             }
         }
-    }
-
-    Path nextFile() {
-        return directory.resolve("c" + names.incrementAndGet());
     }
 
     /** Creates the directory if it is missing, and checks that the disk can hold a file and its first copy. */
@@ -81,15 +75,7 @@ final class CacheDirectory {
         }
     }
 
-    boolean sharesDiskWith(Path other) {
-        try {
-            return Files.getAttribute(directory, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
-        } catch (IOException missing) {
-            return false;
-        }
-    }
-
-    static void delete(Path file) {
+    private static void delete(Path file) {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {

@@ -2,11 +2,15 @@ package io.moorage.agent.runtime.fetch;
 
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.Role;
+import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.tenancy.HostGrants;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The tasks that share cached files. Roles share none even if they have the same user.
@@ -27,6 +31,14 @@ record CacheScope(String owner, List<String> users) {
                 role.map(known -> "role " + known.value())
                         .orElse("framework " + container.frameworkId().value()),
                 List.copyOf(users));
+    }
+
+    /** Returns the name of a URI's file in the cache. The lengths keep different scopes from having the same text. */
+    String nameOf(String uri) {
+        return BundleManifest.digest(Stream.concat(Stream.of(owner, uri), users.stream())
+                .map(part -> part.length() + ":" + part)
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the scope of the tasks that may download from the same local addresses. */

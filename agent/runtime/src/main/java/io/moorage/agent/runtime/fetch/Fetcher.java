@@ -186,8 +186,8 @@ public final class Fetcher {
         if (uri.cache()) {
             var scope = CacheScope.of(container, roles.join().apply(container.containerId()), writer.user())
                     .limitedTo(granted);
-            result = Optional.of(cache.fetch(
-                    new CacheEntries.Key(scope, uri.value()), source, file -> writer.copyOfAgent(file, target)));
+            result = Optional.of(
+                    cache.fetch(scope.nameOf(uri.value()), source, file -> writer.copyOfAgent(file, target)));
         }
         boolean cached = result.filter(FetchCache.Result::delivered).isPresent();
         if (!cached) {

@@ -85,7 +85,7 @@ public final class TaskBundles {
         var scope = new CacheScope("role " + role.value(), List.of(partBytes.isEmpty() ? "manifest" : "part"));
         // An open file stays readable if the cache evicts it.
         var opened = new ArrayList<InputStream>();
-        cache.fetch(new CacheEntries.Key(scope, sha256), object, file -> opened.add(Files.newInputStream(file)));
+        cache.fetch(scope.nameOf(sha256), object, file -> opened.add(Files.newInputStream(file)));
         return opened.isEmpty() ? new ByteArrayInputStream(object.download()) : opened.getFirst();
     }
 

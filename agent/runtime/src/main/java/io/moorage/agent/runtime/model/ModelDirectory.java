@@ -122,13 +122,6 @@ record ModelDirectory(Path path) {
         }
     }
 
-    void delete() throws IOException {
-        setModeOfDirectories("rwx------");
-        for (var one : contents(path).reversed()) {
-            Files.deleteIfExists(one);
-        }
-    }
-
     private void setModeOfDirectories(String mode) throws IOException {
         for (var one : contents(files())) {
             if (Files.isDirectory(one, LinkOption.NOFOLLOW_LINKS)) {

@@ -53,20 +53,16 @@ final class ModelDownload {
     void run() throws IOException, InterruptedException {
         var files = retries.run(repository::files);
         cache.open(id);
-        try {
-            progress.begin(
-                    files.stream().mapToLong(directory::present).sum(),
-                    files.stream().mapToLong(ModelFile::bytes).sum());
-            cache.reserve(id, progress::remainingBytes);
-            for (var file : files) {
-                if (!Files.exists(directory.file(file))) {
-                    download(file);
-                }
+        progress.begin(
+                files.stream().mapToLong(directory::present).sum(),
+                files.stream().mapToLong(ModelFile::bytes).sum());
+        cache.requireSpace(id, progress::remainingBytes);
+        for (var file : files) {
+            if (!Files.exists(directory.file(file))) {
+                download(file);
             }
-            directory.complete(files);
-        } finally {
-            cache.release(id);
         }
+        directory.complete(files);
     }
 
     private void download(ModelFile file) throws IOException, InterruptedException {
@@ -150,7 +146,7 @@ final class ModelDownload {
             if (size > reserved && file.bytes() >= 0) {
                 return size;
             } else if (size > reserved) {
-                cache.reserve(id, () -> STEP_BYTES);
+                cache.requireSpace(id, () -> STEP_BYTES);
                 reserved += STEP_BYTES;
             }
             digest.update(buffer, 0, count);
@@ -173,7 +169,7 @@ final class ModelDownload {
         var length = response.header("Content-Length").filter(text -> text.matches("\\d{1,15}"));
         long total = offset + length.map(Long::parseLong).orElse(0L);
         progress.begin(offset, total);
-        cache.reserve(id, progress::remainingBytes);
+        cache.requireSpace(id, progress::remainingBytes);
         return total;
     }
 

@@ -2,7 +2,6 @@ package io.moorage.agent.runtime.model;
 
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.launch.LaunchStep;
-import io.moorage.agent.runtime.launch.SharedWork;
 import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
@@ -15,13 +14,9 @@ import io.moorage.content.model.Retries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -30,19 +25,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Provides the models of an agent's tasks. The first task that needs one downloads it, and the others wait and share the result,
- * also a failure. If that task is killed, the next one continues. Thread-safe.
- */
+/** Provides the models of an agent's tasks. Thread-safe. */
 public final class TaskModels {
     private static final Logger LOG = LoggerFactory.getLogger(TaskModels.class);
     private static final Duration SECRET_RETRY = Duration.ofSeconds(2);
 
     private final ModelCache cache;
     private final Sources sources;
-    private final Map<ContainerId, ContainerConfig> users = new ConcurrentHashMap<>();
-    private final SharedWork<Attempt> attempts = new SharedWork<>();
-    private volatile boolean recovered;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
 
     /**
@@ -56,12 +45,12 @@ public final class TaskModels {
             TaskSecrets.Source secrets,
             Retries.Pause pause) {}
 
-    private record Attempt(TaskModel model, DownloadProgress progress) {}
+    record Attempt(TaskModel model, DownloadProgress progress) {}
 
     /** @param spareBytes the free space of the directory's disk, beyond the agent's reserve */
     public TaskModels(Path directory, LongSupplier spareBytes, Sources sources) {
         this.sources = sources;
-        cache = new ModelCache(directory, spareBytes, this::usedIds);
+        cache = new ModelCache(directory, spareBytes);
     }
 
     public void connect(Function<ContainerId, Optional<Role>> roleOf) {
@@ -78,30 +67,20 @@ public final class TaskModels {
 
     void recover(List<ContainerConfig> running) {
         running.forEach(this::retain);
-        recovered = true;
+        var unused = roles.thenRun(cache::recovered);
     }
 
     /** Keeps a container's models from eviction until {@link #release}. */
     void retain(ContainerConfig container) {
-        users.put(container.containerId(), container);
+        cache.pin(
+                container.containerId(),
+                () -> roles.join().apply(container.containerId()).stream()
+                        .flatMap(role -> container.task().models().stream()
+                                .map(model -> model.source().cacheId(role))));
     }
 
     void release(ContainerId id) {
-        users.remove(id);
-    }
-
-    private Optional<Set<String>> usedIds() {
-        if (!recovered || !roles.isDone()) {
-            return Optional.empty();
-        }
-        var ids = new HashSet<>(attempts.running());
-        users.forEach((id, container) -> roles.join()
-                .apply(id)
-                .ifPresent(role -> container
-                        .task()
-                        .models()
-                        .forEach(model -> ids.add(model.source().cacheId(role)))));
-        return Optional.of(ids);
+        cache.unpin(id);
     }
 
     /**
@@ -115,7 +94,7 @@ public final class TaskModels {
                 .apply(container.containerId())
                 .orElseThrow(() -> new IOException("the master named no role for the task"));
         var id = model.source().cacheId(role);
-        while (!cache.use(id)) {
+        if (!cache.use(id)) {
             var credentials = credentials(container, model, status);
             var own = new Attempt(model, new DownloadProgress());
             Predicate<Attempt> joins = running -> {
@@ -125,7 +104,8 @@ public final class TaskModels {
                 return running.model().secret().equals(model.secret())
                         && running.model().source().equals(model.source());
             };
-            attempts.run(id, own, joins, () -> download(id, own, credentials, container.containerId()));
+            cache.fill(
+                    id, () -> cache.use(id), own, joins, () -> download(id, own, credentials, container.containerId()));
         }
         return cache.of(id).files();
     }
@@ -149,11 +129,12 @@ public final class TaskModels {
             throws IOException, InterruptedException {
         var source = attempt.model().source();
         try {
+            LOG.info("Downloading the model '{}' at '{}' into '{}'.", source.label(), source.pin(), id);
+            var transport = sources.transports().apply(container);
+            var repository = ModelRepository.of(source, credentials, sources.defaultHub(), transport);
+            new ModelDownload(cache, id, repository, attempt.progress(), sources.pause()).run();
             if (!cache.use(id)) {
-                LOG.info("Downloading the model '{}' at '{}' into '{}'.", source.label(), source.pin(), id);
-                var transport = sources.transports().apply(container);
-                var repository = ModelRepository.of(source, credentials, sources.defaultHub(), transport);
-                new ModelDownload(cache, id, repository, attempt.progress(), sources.pause()).run();
+                throw new ModelException("its files were changed on the agent. Retry");
             }
         } catch (IOException | RuntimeException e) {
             throw new IOException(e instanceof ModelException ? e.getMessage() : e + ". Check the agent's disk", e);

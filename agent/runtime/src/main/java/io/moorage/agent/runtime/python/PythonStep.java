@@ -4,7 +4,6 @@ import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.fetch.LocalAddresses;
 import io.moorage.agent.runtime.launch.LaunchPipeline;
 import io.moorage.agent.runtime.launch.LaunchStep;
-import io.moorage.agent.runtime.launch.SharedWork;
 import io.moorage.agent.runtime.launch.StepContext;
 import io.moorage.agent.runtime.launch.StepFailedException;
 import io.moorage.api.ContainerId;
@@ -21,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -41,7 +39,6 @@ final class PythonStep implements LaunchStep {
     private final PythonTools tools;
     private final HostUsers users;
     private final Function<ContainerId, Optional<HostGrants>> grants;
-    private final SharedWork<Boolean> installations = new SharedWork<>();
 
     PythonStep(
             EnvironmentCache cache,
@@ -78,9 +75,10 @@ final class PythonStep implements LaunchStep {
     @Override
     public Change prepare(StepContext context) throws IOException, InterruptedException {
         context.progress(() -> "Installing the Python environment.");
-        cache.retain(context.id(), PythonEnvironments.directoryOf(context.config()));
+        var environment = PythonEnvironments.directoryOf(context.config());
+        cache.retain(context.id(), environment);
         try {
-            provide(context);
+            cache.provide(environment, () -> install(context, environment));
         } catch (IOException | RuntimeException e) {
             throw new StepFailedException(FAILURE + e.getMessage(), e);
         }
@@ -90,7 +88,7 @@ final class PythonStep implements LaunchStep {
     /** A trial's result is its exit code, and its stderr has the cause. */
     @Override
     public ContainerEvent ended(StepContext context, ContainerEvent event) {
-        cache.release(context.id());
+        cache.unpin(context.id());
         return event instanceof ContainerEvent.Failed failed
                         && failed.sentence().startsWith(FAILURE)
                         && context.config().environment().containsKey(PythonEnvironment.TRIAL_VARIABLE)
@@ -116,19 +114,6 @@ final class PythonStep implements LaunchStep {
                         PythonTools.LOCAL_URLS,
                         limits.grants().stream().map(UrlPattern::text).collect(Collectors.joining(" "))));
         return config.withEnvironment(variables);
-    }
-
-    private void provide(StepContext context) throws IOException, InterruptedException {
-        var environment = PythonEnvironments.directoryOf(context.config());
-        var installed = new AtomicBoolean();
-        while (!installed.get() && !cache.use(environment)) {
-            installations.run(environment.toString(), true, any -> true, () -> {
-                if (!cache.use(environment)) {
-                    install(context, environment);
-                    installed.set(true);
-                }
-            });
-        }
     }
 
     private void install(StepContext context, Path environment) throws IOException, InterruptedException {

@@ -66,7 +66,7 @@ class FetchCacheTest {
 
     private String fetch(String name, long announced, FetchCache.Delivery delivery)
             throws IOException, InterruptedException {
-        var key = new CacheEntries.Key(new CacheScope("role", List.of()), name);
+        var key = new CacheScope("role", List.of()).nameOf(name);
         return cache.fetch(key, new Source(name, announced), delivery).note();
     }
 
@@ -97,16 +97,19 @@ class FetchCacheTest {
     }
 
     @Test
-    void shouldFinishADownloadForOthersIfItsTaskIsKilled() throws Exception {
+    void shouldDownloadInTheNextTaskIfTheFirstIsKilled() throws Exception {
         var first = waiting("SLOW", 4);
         var second = waiting("SLOW", 4);
 
         first.cancel(true);
-        fetchAll("a");
+        Await.until("the second download", () -> downloads.size() == 2);
+        var third = waiting("SLOW", 4);
         gate.countDown();
 
-        assertThat(second.get()).isEqualTo("copied from the cache");
-        assertThat(downloads).containsExactly("SLOW", "a");
+        assertThat(second.get()).isEqualTo("downloaded into the cache");
+        assertThat(third.get()).isEqualTo("copied from the cache");
+        assertThat(downloads).containsExactly("SLOW", "SLOW");
+        assertThat(metric("size_used_bytes")).isEqualTo(4);
     }
 
     @Test
@@ -164,9 +167,9 @@ class FetchCacheTest {
         fetch("used", 4, file -> {
             assertThat(fetch("new", 3)).contains("full of files in use");
             assertThat(fetch("i", 1)).isEqualTo("copied from the cache");
-            assertThat(cache.freeSpaceOn(Path.of("/proc"))).as("another disk").isFalse();
-            assertThat(cache.freeSpaceOn(directory)).isTrue();
-            assertThat(cache.freeSpaceOn(directory)).isFalse();
+            assertThat(cache.removeOne(Path.of("/proc"))).as("another disk").isFalse();
+            assertThat(cache.removeOne(directory)).isTrue();
+            assertThat(cache.removeOne(directory)).isFalse();
             assertThat(file).hasContent("used");
         });
 
@@ -186,6 +189,18 @@ class FetchCacheTest {
 
         assertThat(downloads).hasSize(3);
         assertThat(metric("size_used_bytes")).isEqualTo(3);
+    }
+
+    @Test
+    void shouldBypassAFileThatAnotherTaskReplacesBeforeItIsOpened() throws Exception {
+        var note = fetch("abc", 3, file -> {
+            Files.delete(file);
+            assertThat(fetch("abc", -1)).contains("size is unknown");
+            Files.readString(file);
+        });
+
+        assertThat(note).contains("without the cache", "newer version");
+        awaitEmpty();
     }
 
     @Test

@@ -411,6 +411,18 @@ class TaskModelsTest {
     }
 
     @Test
+    void shouldDeleteWhatAnInterruptedRemovalHasLeft() throws Exception {
+        var left = List.of(directory.resolve("models/trash-1/files"), directory.resolve("models/tmp-1/files"));
+        for (var files : left) {
+            Files.writeString(Files.createDirectories(files).resolve(WEIGHTS), "weights");
+            Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("r-xr-xr-x"));
+        }
+
+        assertThat(models.cache().usedBytes()).isZero();
+        assertThat(directory.resolve("models")).isEmptyDirectory();
+    }
+
+    @Test
     void shouldReplaceAFileThatChangedOnTheAgent() throws Exception {
         launch(model());
         var file = mounted().resolve(WEIGHTS);

@@ -63,7 +63,7 @@ class EnvironmentCacheTest {
         assertThat(cache.removeOne(host)).isTrue();
         assertThat(cache.removeOne(host)).isFalse();
         assertThat(cache.use(running)).isTrue();
-        cache.release(TASK);
+        cache.unpin(TASK);
         assertThat(cache.removeOne(host)).isTrue();
         assertThat(directory).isEmptyDirectory();
     }
