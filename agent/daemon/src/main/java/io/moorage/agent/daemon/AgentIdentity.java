@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,16 +89,14 @@ final class AgentIdentity {
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.3"));
     }
 
-    /** Makes the connection accept only masters of this cluster. It shows no certificate. */
-    synchronized void secure(HttpsURLConnection connection) {
+    /** Returns sockets that accept only masters of this cluster. They show no certificate. */
+    synchronized Optional<SSLSocketFactory> sockets() {
         if (sockets.isEmpty()) {
             sockets = Optional.of(new KnownAuthorities(Set.of(Certificates.fingerprint(present.authority())), clock)
                     .context()
                     .getSocketFactory());
         }
-        connection.setSSLSocketFactory(sockets.get());
-        // The certificate identifies a master by its role, not by its host name.
-        connection.setHostnameVerifier((name, session) -> true);
+        return sockets;
     }
 
     /**

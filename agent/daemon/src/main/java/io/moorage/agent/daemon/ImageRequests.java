@@ -6,6 +6,7 @@ import io.moorage.api.bundle.BundleManifest.Part;
 import io.moorage.content.image.ImageStore;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.trust.MasterTransport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
@@ -100,14 +101,10 @@ final class ImageRequests implements ImageStore {
 
     /** Returns the cause if the master rejects the part for good, and throws if another attempt may succeed. */
     private Optional<String> send(Part part, byte[] content, String current) throws IOException {
-        var connection = http.toMaster("/moorage/v1/store/objects/parts/" + part.sha256());
+        var connection = http.toMaster("PUT", "/moorage/v1/store/objects/parts/" + part.sha256(), current);
         try {
-            connection.setRequestMethod("PUT");
-            connection.setRequestProperty("Authorization", "Bearer " + current);
-            connection.setRequestProperty("Content-Type", "application/octet-stream");
-            connection.setDoOutput(true);
-            connection.setFixedLengthStreamingMode(content.length);
-            connection.getOutputStream().write(content);
+            MasterTransport.body(connection, "application/octet-stream", content.length)
+                    .write(content);
             int status = connection.getResponseCode();
             if (status == HttpURLConnection.HTTP_OK) {
                 try (var in = connection.getInputStream()) {

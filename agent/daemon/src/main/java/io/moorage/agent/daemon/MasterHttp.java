@@ -2,22 +2,19 @@ package io.moorage.agent.daemon;
 
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
+import io.moorage.trust.MasterTransport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javax.net.ssl.HttpsURLConnection;
 
 /**
  * Moves files to and from the master on connections of their own, so that the link's messages never wait behind them. A ticket or a
  * grant from the link authorizes each request. Thread-safe; blocks.
  */
 final class MasterHttp {
-    private static final int CONNECT_MILLIS_MAX = 5_000;
     private static final int SILENCE_MILLIS_MAX = 60_000;
 
     private final Supplier<Optional<AgentSettings.Address>> master;
@@ -39,10 +36,7 @@ final class MasterHttp {
 
     /** Returns the bytes of a download. */
     InputStream get(ToAgent.InputData.Download download) throws IOException {
-        var connection = toMaster(download.path());
-        if (!download.grant().isEmpty()) {
-            connection.setRequestProperty("Authorization", "Bearer " + download.grant());
-        }
+        var connection = toMaster("GET", download.path(), download.grant());
         int status = connection.getResponseCode();
         if (status == HttpURLConnection.HTTP_OK) {
             return connection.getInputStream();
@@ -60,14 +54,10 @@ final class MasterHttp {
 
     /** Sends {@code length} bytes of a file that has {@code size} in all. */
     void put(String ticket, long size, long length, Body body) throws IOException {
-        var connection = toMaster(LinkProtocol.TRANSFER_PATH + "?ticket=" + ticket);
+        var connection = toMaster("PUT", LinkProtocol.TRANSFER_PATH + "?ticket=" + ticket, "");
         try {
-            connection.setRequestMethod("PUT");
-            connection.setRequestProperty("Content-Type", "application/octet-stream");
             connection.setRequestProperty("X-Moor-Size", Long.toString(size));
-            connection.setDoOutput(true);
-            connection.setFixedLengthStreamingMode(length);
-            body.writeTo(connection.getOutputStream());
+            body.writeTo(MasterTransport.body(connection, "application/octet-stream", length));
             connection.getInputStream().close();
         } catch (IOException e) {
             connection.disconnect();
@@ -75,19 +65,14 @@ final class MasterHttp {
         }
     }
 
-    HttpURLConnection toMaster(String path) throws IOException {
+    /** @param grant empty if the path has a ticket */
+    HttpURLConnection toMaster(String method, String path, String grant) throws IOException {
         var address = master.get().orElseThrow(() -> new IOException("no master is connected"));
         var host = address.host().contains(":") && !address.host().startsWith("[")
                 ? "[" + address.host() + "]"
                 : address.host();
         var url = (identity.isPresent() ? "https://" : "http://") + host + ":" + address.port() + path;
-        var connection = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
-        if (connection instanceof HttpsURLConnection tls) {
-            identity.orElseThrow().secure(tls);
-        }
-        connection.setConnectTimeout(CONNECT_MILLIS_MAX);
-        connection.setReadTimeout(SILENCE_MILLIS_MAX);
-        connection.setInstanceFollowRedirects(false);
-        return connection;
+        return new MasterTransport(() -> identity.flatMap(AgentIdentity::sockets), true)
+                .open(method, url, Optional.of(grant).filter(given -> !given.isEmpty()), SILENCE_MILLIS_MAX);
     }
 }

@@ -6,6 +6,7 @@ import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.moorage.link.volume.NamedVolume;
+import io.moorage.trust.MasterTransport;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -68,7 +69,7 @@ final class RepositoryRequests implements SnapshotRepository.Connector {
 
         @Override
         public RestBackend.Response send(RestBackend.Request request) throws IOException {
-            var connection = http.toMaster(LinkProtocol.REPOSITORY_PATH + request.path());
+            var connection = http.toMaster(request.method(), LinkProtocol.REPOSITORY_PATH + request.path(), access.grant());
             int status;
             try {
                 status = transmit(request, connection);
@@ -98,15 +99,10 @@ final class RepositoryRequests implements SnapshotRepository.Connector {
             }
         }
 
-        private int transmit(RestBackend.Request request, HttpURLConnection connection) throws IOException {
-            connection.setRequestMethod(request.method());
-            connection.setRequestProperty("Authorization", "Bearer " + access.grant());
+        private static int transmit(RestBackend.Request request, HttpURLConnection connection) throws IOException {
             request.range().ifPresent(range -> connection.setRequestProperty("Range", range));
             if (request.method().equals("POST")) {
-                connection.setRequestProperty("Content-Type", BYTES_TYPE);
-                connection.setDoOutput(true);
-                connection.setFixedLengthStreamingMode(request.length());
-                var out = connection.getOutputStream();
+                var out = MasterTransport.body(connection, BYTES_TYPE, request.length());
                 var buffer = new byte[BUFFER_BYTES];
                 for (int count; (count = request.body().readNBytes(buffer, 0, buffer.length)) > 0; ) {
                     out.write(buffer, 0, count);

@@ -60,9 +60,7 @@ final class StoreCopyOrders implements StoreCopy.Source, AutoCloseable {
     }
 
     private Optional<byte[]> send(String method, String query) throws IOException {
-        var connection = http.toMaster(LinkProtocol.STORE_COPY_PATH + "?" + query);
-        connection.setRequestMethod(method);
-        connection.setRequestProperty("Authorization", "Bearer " + grant);
+        var connection = http.toMaster(method, LinkProtocol.STORE_COPY_PATH + "?" + query, grant);
         int status = connection.getResponseCode();
         if (status == HttpURLConnection.HTTP_OK) {
             try (var body = connection.getInputStream()) {

@@ -12,7 +12,6 @@ import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -53,14 +52,6 @@ public final class Authorities {
 
     Optional<String> pinned() {
         return pinned;
-    }
-
-    void configure(HttpsURLConnection connection) {
-        sockets().ifPresent(factory -> {
-            connection.setSSLSocketFactory(factory);
-            // The certificate identifies a master by its role, not by its host name.
-            connection.setHostnameVerifier((name, session) -> true);
-        });
     }
 
     /** For connections to masters; absent if no authority is known, and then those of the Java runtime count. */

@@ -5,6 +5,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Request;
 import io.moorage.link.previous.PreviousRelease;
 import io.moorage.trust.HostCertificates;
+import io.moorage.trust.MasterTransport;
 import io.moorage.trust.NativeCrypto;
 import io.moorage.zookeeper.ZooKeeperAddress;
 import java.io.IOException;
@@ -28,12 +29,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
-/**
- * Requests to one master. It uses the JDK's old HttpURLConnection: its first request takes 45-110 ms of a verb's time, the
- * newer HttpClient's 350-500 ms on the same machine.
- */
+/** Requests of a command to the masters. */
 public final class MasterClient {
-    private static final int CONNECT_MILLIS_MAX = 5_000;
     private static final int READ_MILLIS_MAX = 30_000;
     private static final int SLOW_READ_MILLIS_MAX = 300_000;
     /** Three heartbeats. A master that hangs, or whose host has vanished, does not close the connection. */
@@ -446,42 +443,22 @@ public final class MasterClient {
     }
 
     private static void write(HttpURLConnection connection, String type, byte[] body) throws IOException {
-        connection.setRequestProperty("Content-Type", type);
         connection.setRequestProperty(Request.NATIVE_CLIENT_HEADER, "cli");
-        connection.setDoOutput(true);
-        connection.setFixedLengthStreamingMode(body.length);
-        try (var out = connection.getOutputStream()) {
+        try (var out = MasterTransport.body(connection, type, body.length)) {
             out.write(body);
         }
     }
 
     private static Answer answer(String request, HttpURLConnection connection) throws IOException {
-        int status = connection.getResponseCode();
-        InputStream stream = status >= HttpURLConnection.HTTP_BAD_REQUEST
-                ? connection.getErrorStream()
-                : connection.getInputStream();
-        String text = "";
-        if (stream != null) {
-            try (stream) {
-                text = new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-            }
-        }
-        return new Answer(request, status, Json.read(text), text);
+        var text = MasterTransport.text(connection);
+        return new Answer(request, connection.getResponseCode(), Json.read(text), text);
     }
 
     private HttpURLConnection open(String method, String path, int readMillisMax) {
         try {
-            var connection = (HttpURLConnection)
-                    URI.create(address().url() + path).toURL().openConnection();
-            if (connection instanceof HttpsURLConnection tls) {
-                authorities.ifPresent(known -> known.configure(tls));
-            }
-            connection.setRequestMethod(method);
-            connection.setConnectTimeout(CONNECT_MILLIS_MAX);
-            connection.setReadTimeout(readMillisMax);
-            // A redirect would take the token along to whatever it names.
+            var connection = new MasterTransport(() -> authorities.flatMap(Authorities::sockets), false)
+                    .open(method, address().url() + path, token(), readMillisMax);
             connection.setInstanceFollowRedirects(token.isEmpty());
-            token().ifPresent(known -> connection.setRequestProperty("Authorization", "Bearer " + known));
             return connection;
         } catch (IOException broken) {
             throw unreachable(broken);

@@ -1,5 +1,6 @@
 package io.moorage.cli.client;
 
+import io.moorage.trust.MasterTransport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -26,10 +27,7 @@ final class RequestBody {
      * stalls. A socket has no write timeout, but interrupting a virtual thread closes the socket on which it is blocked.
      */
     static void stream(HttpURLConnection connection, long length, InputStream content) throws IOException {
-        connection.setRequestProperty("Content-Type", "application/octet-stream");
-        connection.setDoOutput(true);
-        connection.setFixedLengthStreamingMode(length);
-        var out = connection.getOutputStream();
+        var out = MasterTransport.body(connection, "application/octet-stream", length);
         var activeNanos = new AtomicLong(System.nanoTime());
         var copy = new FutureTask<>(() -> {
             var buffer = new byte[BUFFER_BYTES];

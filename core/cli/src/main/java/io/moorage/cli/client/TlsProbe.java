@@ -2,10 +2,10 @@ package io.moorage.cli.client;
 
 import io.moorage.trust.Certificates;
 import io.moorage.trust.HostCertificates;
+import io.moorage.trust.MasterTransport;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.net.URI;
 import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -26,11 +26,9 @@ record TlsProbe(Optional<String> cluster, boolean down) {
         // Otherwise the connection's constructor reads the runtime's CAs, which it does not use.
         HostCertificates.install();
         try {
-            var connection = (HttpsURLConnection)
-                    URI.create(address.url() + "/health").toURL().openConnection();
-            authorities.configure(connection);
+            var connection = (HttpsURLConnection) new MasterTransport(authorities::sockets, false)
+                    .open("GET", address.url() + "/health", Optional.empty(), HANDSHAKE_MILLIS_MAX);
             connection.setConnectTimeout(CONNECT_MILLIS_MAX);
-            connection.setReadTimeout(HANDSHAKE_MILLIS_MAX);
             connection.connect();
             var chain = connection.getServerCertificates();
             var authority = (X509Certificate) chain[chain.length - 1];
@@ -47,7 +45,6 @@ record TlsProbe(Optional<String> cluster, boolean down) {
 
     /** Completes the request, so that the connection can be reused. */
     private static void release(HttpsURLConnection connection) {
-        connection.setInstanceFollowRedirects(false);
         try (var body = connection.getInputStream()) {
             body.readNBytes(BODY_BYTES_MAX);
         } catch (IOException unhealthy) {

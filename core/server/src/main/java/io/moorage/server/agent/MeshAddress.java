@@ -4,9 +4,7 @@ import io.moorage.api.mesh.MeshRange;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
-import io.moorage.cli.text.ControlCharacters;
 import io.moorage.codec.DiskFiles;
 import io.moorage.protocol.api.MeshApi;
 import io.moorage.trust.Identity;
@@ -14,21 +12,15 @@ import io.moorage.trust.IdentityKeys;
 import io.moorage.trust.PeerRole;
 import io.moorage.trust.TrustedPeers;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.net.Proxy;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -36,10 +28,6 @@ import javax.net.ssl.TrustManager;
 
 /** An agent's address in the mesh. The leader offers it once, and the agent keeps it in {@code DATA/mesh-address}. */
 public record MeshAddress(String ip, MeshRange range) {
-    private static final int TIMEOUT_MILLIS = 10_000;
-    private static final int ROUNDS_MAX = 120;
-    private static final int PAUSE_MILLIS = 1_000;
-
     static Path file(Path data) {
         return data.resolve("mesh-address");
     }
@@ -94,60 +82,26 @@ public record MeshAddress(String ip, MeshRange range) {
 
     private static String request(SSLSocketFactory sockets, List<MasterAddress> masters, Invocation invocation)
             throws InterruptedException {
-        var candidates = new LinkedHashSet<>(
-                masters.stream().map(MasterAddress::authority).toList());
-        var last = "";
-        for (int round = 0; round < ROUNDS_MAX; round++) {
-            for (var master : List.copyOf(candidates)) {
-                try {
-                    var address = ask(sockets, master, candidates);
-                    if (address.isPresent()) {
-                        return address.get();
-                    }
-                    last = "%s is not the leader.".formatted(master);
-                } catch (IOException unreachable) {
-                    last = "%s: %s.".formatted(master, unreachable.getMessage());
-                }
-            }
-            if (round == 1) {
-                invocation.err().println("Waiting for a mesh address. " + ControlCharacters.escape(last));
-            }
-            Thread.sleep(PAUSE_MILLIS);
+        LeaderRequest.Response response;
+        try {
+            response = new LeaderRequest(MeshApi.OFFER_MESH_ADDRESS.url(), Optional.empty(), master -> sockets)
+                    .send(
+                            masters.stream().map(MasterAddress::authority).toList(),
+                            cause -> invocation.err().println("Waiting for a mesh address. " + cause));
+        } catch (IOException unreachable) {
+            throw new FailedException(
+                    ExitCode.UNREACHABLE,
+                    "Cannot get a mesh address.",
+                    String.valueOf(unreachable.getMessage()),
+                    "Check that the masters run, and retry.");
         }
-        throw new FailedException(
-                ExitCode.UNREACHABLE, "Cannot get a mesh address.", last, "Check that the masters run, and retry.");
-    }
-
-    /** Returns empty if the master does not lead. A leader that it names is added to the candidates. */
-    private static Optional<String> ask(SSLSocketFactory sockets, String master, Set<String> candidates)
-            throws IOException {
-        var connection = (HttpsURLConnection) URI.create("https://" + master + MeshApi.OFFER_MESH_ADDRESS.url())
-                .toURL()
-                .openConnection(Proxy.NO_PROXY);
-        connection.setSSLSocketFactory(sockets);
-        // The certificate identifies a master by its role, not by its host name.
-        connection.setHostnameVerifier((name, session) -> true);
-        connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        int status = connection.getResponseCode();
-        var leader = Optional.ofNullable(connection.getHeaderField("location"));
-        if (leader.isPresent() || status == HttpURLConnection.HTTP_UNAVAILABLE) {
-            leader.map(url -> URI.create(url).getAuthority()).ifPresent(candidates::add);
-            connection.disconnect();
-            return Optional.empty();
+        if (!response.ok()) {
+            var message = response.json().path("message").asText("status " + response.status());
+            throw failure(
+                    "The master at %s responded: %s".formatted(response.master(), message),
+                    "Fix the error above, or start the agent without --mesh.");
         }
-        boolean ok = status == HttpURLConnection.HTTP_OK;
-        try (var in = ok ? connection.getInputStream() : connection.getErrorStream()) {
-            var body = Json.read(in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8));
-            if (!ok) {
-                throw failure(
-                        "The master at %s responded: %s"
-                                .formatted(master, body.path("message").asText("status " + status)),
-                        "Fix the error above, or start the agent without --mesh.");
-            }
-            return Optional.of(body.path("address").asText());
-        }
+        return response.json().path("address").asText();
     }
 
     private static SSLSocketFactory sockets(Identity identity, Invocation invocation) throws GeneralSecurityException {
