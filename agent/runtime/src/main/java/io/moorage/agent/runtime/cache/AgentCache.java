@@ -48,10 +48,10 @@ public abstract class AgentCache<T> {
     private volatile boolean recovered;
 
     /** A file or directory in the cache, which may be incomplete. {@code lastUse} only has to order the entries. */
-    protected record Entry(String name, long bytes, long lastUse) {}
+    public record Entry(String name, long bytes, long lastUse) {}
 
     /** The room that the present entries leave. */
-    protected record Spare(LongSupplier bytes, LongSupplier entries) {}
+    public record Spare(LongSupplier bytes, LongSupplier entries) {}
 
     private record Fill<T>(T details, CompletableFuture<Optional<IOException>> failure) {}
 
