@@ -15,6 +15,11 @@
   <dependencies>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-protocol</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -70,11 +70,9 @@ record LeaderRequest(String path, Optional<JsonNode> body, Function<String, SSLS
         var connection = new MasterTransport(() -> Optional.of(sockets.apply(master)), true)
                 .open(body.isPresent() ? "POST" : "GET", "https://" + master + path, Optional.empty(), SILENCE_MILLIS_MAX);
         if (body.isPresent()) {
-            // Without streaming, because the JDK would discard the message of a 401 response.
-            connection.setRequestProperty("Content-Type", "application/json");
-            connection.setDoOutput(true);
-            try (var out = connection.getOutputStream()) {
-                out.write(Json.compact(body.get()).getBytes(StandardCharsets.UTF_8));
+            var bytes = Json.compact(body.get()).getBytes(StandardCharsets.UTF_8);
+            try (var out = MasterTransport.body(connection, "application/json", bytes.length)) {
+                out.write(bytes);
             }
         }
         int status = connection.getResponseCode();

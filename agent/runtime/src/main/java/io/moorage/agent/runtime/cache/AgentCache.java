@@ -150,10 +150,10 @@ public abstract class AgentCache<T> {
         try {
             reserved.put(name, remainingBytes);
             if (!fits(spare, List.of())) {
-                var unused = unused();
-                if (fits(spare, unused)) {
-                    for (int i = 0; i < unused.size() && !fits(spare, List.of()); i++) {
-                        evict(unused.get(i).name);
+                var candidates = unused();
+                if (fits(spare, candidates)) {
+                    for (int i = 0; i < candidates.size() && !fits(spare, List.of()); i++) {
+                        evict(candidates.get(i).name);
                     }
                 }
             }

@@ -414,7 +414,7 @@ class TaskModelsTest {
     void shouldDeleteWhatAnInterruptedRemovalHasLeft() throws Exception {
         var left = List.of(directory.resolve("models/trash-1/files"), directory.resolve("models/tmp-1/files"));
         for (var files : left) {
-            Files.writeString(Files.createDirectories(files).resolve(WEIGHTS), "weights");
+            Files.writeString(Files.createDirectories(files).resolve("model.bin"), "weights");
             Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("r-xr-xr-x"));
         }
 
