@@ -6,7 +6,6 @@ import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.NamedNetwork;
-import io.moorage.api.RuntimeStatus;
 import io.moorage.api.SettingVariables;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskInfo;
@@ -122,16 +121,6 @@ public record ContainerConfig(
     /** Returns whether one of {@link #volumes} must be mounted read-only. */
     public boolean isReadOnly(MountedVolume volume) {
         return namedMount(volume).filter(VolumeMount::readOnly).isPresent();
-    }
-
-    /**
-     * Returns the name of the runtime that runs the container.
-     *
-     * @since 0.6
-     */
-    @Experimental(since = "0.6")
-    public String runtime() {
-        return TaskSettings.of(task).runtime().orElse(hasImage() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS);
     }
 
     /** Returns whether the container has an image. */

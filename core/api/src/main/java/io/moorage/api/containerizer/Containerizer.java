@@ -27,7 +27,7 @@ public interface Containerizer extends ExtensionPoint, AutoCloseable {
 
     /** Returns whether the task is this runtime's. */
     default boolean accepts(ContainerConfig config) {
-        return config.runtime().equals(name());
+        return RuntimeFeatures.runtimeOf(config.task()).equals(name());
     }
 
     /** Initializes a plugin's runtime. Called once, first, while a previous version may still run. An exception fails the plugin. */

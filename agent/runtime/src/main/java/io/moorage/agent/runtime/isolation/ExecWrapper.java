@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.isolation;
 
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.containerizer.RuntimeFeatures;
 import io.moorage.api.isolation.Launch;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -18,7 +19,7 @@ public final class ExecWrapper {
      * prefix creates a user namespace, which a root agent cannot enter safely, so the command gets namespaces of its own.
      */
     public static List<String> of(Launch launch, List<String> commandPrefix) {
-        return launch.config().runtime().equals(RuntimeStatus.PROCESS)
+        return RuntimeFeatures.runtimeOf(launch.config().task()).equals(RuntimeStatus.PROCESS)
                         && launch.uid().orElse(0) == 0
                         && countTools(commandPrefix) > 0
                 ? List.of()

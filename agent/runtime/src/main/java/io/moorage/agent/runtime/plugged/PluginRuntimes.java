@@ -10,6 +10,7 @@ import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.api.containerizer.ExecRequest;
+import io.moorage.api.containerizer.RuntimeFeatures;
 import io.moorage.api.isolation.Isolator;
 import java.io.IOException;
 import java.time.Duration;
@@ -98,7 +99,7 @@ public final class PluginRuntimes implements Containerizer, ImageUsers {
 
     @Override
     public boolean accepts(ContainerConfig config) {
-        return RuntimeStatus.isOfPlugin(config.runtime());
+        return RuntimeStatus.isOfPlugin(RuntimeFeatures.runtimeOf(config.task()));
     }
 
     @Override
@@ -108,8 +109,12 @@ public final class PluginRuntimes implements Containerizer, ImageUsers {
         slots.values().forEach(slot -> slot.start(events));
     }
 
+    private RuntimeSlot slotOf(ContainerConfig config) {
+        return slot(RuntimeFeatures.runtimeOf(config.task()));
+    }
+
     private RuntimeSlot track(ContainerConfig config) {
-        var slot = slot(config.runtime());
+        var slot = slotOf(config);
         byContainer.put(config.containerId(), slot);
         return slot;
     }
@@ -127,7 +132,7 @@ public final class PluginRuntimes implements Containerizer, ImageUsers {
 
     @Override
     public void grow(ContainerConfig config, Runnable done) {
-        slot(config.runtime()).grow(config, done);
+        slotOf(config).grow(config, done);
     }
 
     @Override
@@ -151,9 +156,9 @@ public final class PluginRuntimes implements Containerizer, ImageUsers {
     }
 
     private Containerizer loaded(ContainerConfig container) throws IOException {
-        return slot(container.runtime())
-                .current()
-                .orElseThrow(() -> new IOException("runtime '%s' is not loaded".formatted(container.runtime())))
+        var slot = slotOf(container);
+        return slot.current()
+                .orElseThrow(() -> new IOException("runtime '%s' is not loaded".formatted(slot.name())))
                 .runtime();
     }
 
