@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 import io.moorage.plugin.podman.PodmanStore;
 import io.moorage.testing.FakeModelHub;
 import io.moorage.testing.LocalCluster;
 import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -137,7 +138,8 @@ class LaunchStepsTest {
         var secrets = UUID.nameUUIDFromBytes(cluster.agentData().toString().getBytes(StandardCharsets.UTF_8));
         cluster.await(
                 "no step has left anything",
-                () -> names(cluster.agentData().resolve("extensions/steps"))
+                () -> Stream.of("extensions/steps", "unstarted")
+                                .flatMap(name -> names(cluster.agentData().resolve(name)))
                                 .findAny()
                                 .isEmpty()
                         && names(cluster.agentData().resolve("extensions/state/gate"))
@@ -151,17 +153,31 @@ class LaunchStepsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"process", "docker", "podman", "plain"})
-    void shouldLeaveNothingAfterAKillOrACrashInAnyStep(String runtime) throws IOException {
+    void shouldLeaveNothingAfterAKillAndResumeAfterACrashInAnyStep(String runtime) throws IOException {
         var image = Map.of("docker", "image: " + IMAGE, "podman", "image: " + PodmanStore.IMAGE);
         var base = "runtime: %s\nnetwork: host\n%s\n".formatted(runtime, image.getOrDefault(runtime, ""));
-        var never = new CountDownLatch(1);
-        try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-                var hub = new FakeModelHub()) {
+        var restarted = new CountDownLatch(1);
+        var files = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        files.setExecutor(Thread::startVirtualThread);
+        files.createContext("/", exchange -> {
+            try (exchange) {
+                restarted.await();
+                exchange.sendResponseHeaders(200, 1);
+                exchange.getResponseBody().write(0);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        files.start();
+        try (var hub = new FakeModelHub()) {
             // given
             var commit = hub.publish("org/" + runtime, Map.of("model.bin", new byte[64]));
-            hub.fail("model.bin", FakeModelHub.halfUntil(never), FakeModelHub.halfUntil(never));
+            hub.fail("model.bin", FakeModelHub.halfUntil(restarted), FakeModelHub.halfUntil(restarted));
             var waits = new LinkedHashMap<String, String>();
-            waits.put("fetch", "fetch: ['http://127.0.0.1:%d/file']".formatted(silent.getLocalPort()));
+            waits.put(
+                    "fetch",
+                    "fetch: ['http://127.0.0.1:%d/file']"
+                            .formatted(files.getAddress().getPort()));
             waits.put(
                     "models",
                     "models: {m: {url: 'hf://org/%s', revision: '%s', endpoint: '%s'}}"
@@ -190,10 +206,16 @@ class LaunchStepsTest {
 
             // when
             cluster.agent().killHard();
+            restarted.countDown();
             cluster.agent().startAgain();
 
             // then
-            crashed.forEach(id -> awaitTask(id, "failed", ""));
+            for (var id : crashed) {
+                awaitTask(id, "running", "");
+                cluster.await("the task has printed", () -> moor("logs", id).contains("sesame"));
+                assertThat(moor("logs", id)).containsOnlyOnce("sesame");
+                assertThat(tasks(id)).hasSize(1);
+            }
             assertThat(tasks(runtime))
                     .singleElement()
                     .satisfies(task -> assertThat(task.path("status").asText()).isEqualTo("running"));
@@ -203,8 +225,34 @@ class LaunchStepsTest {
             }
             moor("rm", runtime);
             awaitNothingLeft();
-            never.countDown();
+        } finally {
+            files.stop(0);
         }
+    }
+
+    @Test
+    void shouldShowKillAndResumeAWaitForAVolume() throws IOException {
+        // A task that fills a new volume from its image keeps the others waiting until it has started.
+        var volume = "network: host\nimage: %s\nvolumes: {/data: {name: common, size: 16MiB}}\n".formatted(IMAGE);
+        run("first", volume + "prepare: {greet: {mode: hold}}");
+        awaitTask("first", "staging", "Preparing (greet): ");
+        for (var id : List.of("killed", "resumed")) {
+            run(id, volume);
+            awaitTask(id, "staging", "Preparing (volumes): Waiting while a volume is being copied.");
+        }
+        assertThat(moor("explain", "killed")).contains("Preparing (volumes): ");
+
+        moor("kill", "killed");
+        awaitTask("killed", "killed", "");
+        cluster.agent().killHard();
+        cluster.agent().startAgain();
+
+        for (var id : List.of("first", "resumed")) {
+            awaitTask(id, "running", "");
+            assertThat(tasks(id)).hasSize(1);
+            moor("rm", id);
+        }
+        awaitNothingLeft();
     }
 
     @Test

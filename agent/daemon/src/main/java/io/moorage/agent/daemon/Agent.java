@@ -122,6 +122,7 @@ public final class Agent implements AutoCloseable {
     private final BundleRequests bundles;
     private final LogRotation rotation;
     private final StoreCopyOrders storeCopy;
+    private final CompletableFuture<Boolean> firstRegistration = new CompletableFuture<>();
     private final AddressReceiver addresses = new AddressReceiver();
     // The lock of the addresses guards these two.
     private Optional<ToAgent.Protection> protection = Optional.empty();
@@ -214,12 +215,13 @@ public final class Agent implements AutoCloseable {
         var repository = new SnapshotRepository(new RepositoryRequests(requests, transfers));
         namedVolumes = new HostedVolumes(
                 settings.workDirectory(),
-                new VolumeTaskControl(this::image, this::offer, this::heard, runtimes, health),
+                new VolumeTaskControl(this::image, this::offer, runtimes, health),
                 new HostedVolumes.Remote(
                         repository::backup,
                         repository::restore,
                         new RelayConnector(vertx, this::connectedMaster, identity)));
         closers.push(namedVolumes);
+        host.volumes().accept(namedVolumes);
         volumes = new VolumeFolders(
                 work -> Thread.ofVirtual().name("wipe-volumes").start(work),
                 namedVolumes::isAdopting,
@@ -404,6 +406,11 @@ public final class Agent implements AutoCloseable {
         onRegistered = report;
     }
 
+    /** Runs an action once a master has accepted this agent. It must not block. */
+    public void afterRegistration(Runnable action) {
+        var unused = firstRegistration.thenRun(action);
+    }
+
     /** Sends the report to the leader, if one is connected. */
     public void reportMesh(ToMaster.MeshReport report) {
         link.sendIfConnected(report);
@@ -501,7 +508,7 @@ public final class Agent implements AutoCloseable {
             case AgentOutput.Launch launch -> {
                 disk.beforeLaunch(launch.config());
                 GroupSandbox.prepare(launch.config());
-                namedVolumes.launch(executors.withAccess(TaskTerminal.wrap(launch.config()), executorEndpoint));
+                runtimes.launch(forRuntime(launch.config()));
                 reclaim.launching();
             }
             case AgentOutput.Signal signal -> {
@@ -519,16 +526,20 @@ public final class Agent implements AutoCloseable {
             case AgentOutput.ServeMailbox order -> mailboxes.serve(order);
             case AgentOutput.Resize resize ->
                 runtimes.grow(resize.config(), executors.pause(resize.config().containerId()));
-            case AgentOutput.Recover recover ->
-                runtimes.recover(
-                        namedVolumes.recover(
-                                recover.known(), loop.image().bootId().orElseThrow()),
-                        this::heard);
+            case AgentOutput.Recover recover -> {
+                runtimes.recover(recover.known().stream().map(this::forRuntime).toList(), this::heard);
+                namedVolumes.start(loop.image().bootId().orElseThrow());
+            }
             case AgentOutput.WatchHealth watch -> watch(watch);
             case AgentOutput.UnwatchHealth unwatch -> health.unwatch(unwatch.containerId());
             case AgentOutput.Stop stop -> LOG.error("{}", stop.sentence());
             case AgentOutput.Note note -> LOG.info("{}", note.sentence());
         }
+    }
+
+    /** Adds what the journal does not store. */
+    private ContainerConfig forRuntime(ContainerConfig journalled) {
+        return executors.withAccess(TaskTerminal.wrap(journalled), executorEndpoint);
     }
 
     private void watch(AgentOutput.WatchHealth watch) {
@@ -670,6 +681,7 @@ public final class Agent implements AutoCloseable {
                 requests.registered(request -> link.send(linkId, request));
                 accounting.registered(link::sendIfConnected);
                 onRegistered.run();
+                firstRegistration.complete(true);
             }
             return loop.offer(new AgentInput.FromMaster(linkId, epoch, message));
         }

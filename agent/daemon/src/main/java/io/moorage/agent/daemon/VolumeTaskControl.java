@@ -5,8 +5,6 @@ import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.ContainerEvent;
-import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.api.containerizer.ExecRequest;
@@ -16,11 +14,7 @@ import java.util.function.Supplier;
 
 /** Connects the named volumes to the agent's engine, runtimes and checks. */
 record VolumeTaskControl(
-        Supplier<AgentImage> images,
-        Consumer<AgentInput> engine,
-        ContainerListener events,
-        Containerizer runtimes,
-        HealthWatch health)
+        Supplier<AgentImage> images, Consumer<AgentInput> engine, Containerizer runtimes, HealthWatch health)
         implements TaskControl {
     @Override
     public AgentImage image() {
@@ -30,16 +24,6 @@ record VolumeTaskControl(
     @Override
     public void offer(AgentInput input) {
         engine.accept(input);
-    }
-
-    @Override
-    public void report(ContainerEvent event) {
-        events.on(event);
-    }
-
-    @Override
-    public void launch(ContainerConfig container) {
-        runtimes.launch(container);
     }
 
     @Override

@@ -56,6 +56,7 @@ public interface PreparationStep extends AgentExtension, ExtensionPoint {
 
     /**
      * Prepares a task. May block until the time limit, and must return when it is interrupted. Any exception fails only this task.
+     * If the agent restarts before the task starts, it calls {@link #cleanup} and then this method again.
      *
      * @throws IOException with a cause for the user, as part of a sentence
      */

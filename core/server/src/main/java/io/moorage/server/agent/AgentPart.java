@@ -24,6 +24,7 @@ import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.launch.CpuCapStep;
 import io.moorage.agent.runtime.launch.GangStep;
 import io.moorage.agent.runtime.launch.LaunchPipeline;
+import io.moorage.agent.runtime.launch.UnstartedContainers;
 import io.moorage.agent.runtime.model.TaskModels;
 import io.moorage.agent.runtime.plugged.PluginRuntimes;
 import io.moorage.agent.runtime.process.PrivateViews;
@@ -84,6 +85,7 @@ public final class AgentPart {
     private final LayerCaches layers;
     private final ImageBuilds builds;
     private final TaskModels models;
+    private final VolumeStep volumes = new VolumeStep();
     private final LaunchPipeline pipeline;
     private boolean meshed;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
@@ -242,6 +244,7 @@ public final class AgentPart {
                                     users,
                                     data.resolve(PrivateViews.VAR_TMP_DIRECTORY),
                                     flags.retention().limits().manageDisk()),
+                            volumes::connect,
                             meshed));
             terms.complete(id -> agent.image().termsOf(InstallContainer.taskOf(id)));
             names.connect(agent);
@@ -265,6 +268,7 @@ public final class AgentPart {
             if (users.switches()) {
                 AgentFirewall.claimTable(extensions.stateOf(PortFilter.PLUGIN));
             }
+            agent.afterRegistration(pipeline::resume);
             return agent;
         } catch (IOException broken) {
             throw FailedException.refused(
@@ -312,6 +316,7 @@ public final class AgentPart {
         return new LaunchPipeline(
                 runtimes,
                 List.of(
+                        List.of(volumes),
                         List.of(builds.userStep()),
                         List.of(host.python().step(this::grantsOf), new FetchStep(fetcher, users), models.step(users)),
                         List.of(host.plugins().preparationSteps()),
@@ -321,6 +326,7 @@ public final class AgentPart {
                         flags.capCpus() ? List.of(new GangStep(ip), new CpuCapStep()) : List.of(new GangStep(ip)),
                         List.of(host.plugins().step()),
                         host.names().step().stream().toList()),
+                UnstartedContainers.in(data.resolve("unstarted")),
                 LaunchPipeline.Timing.DEFAULT);
     }
 

@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The named volumes of an agent. The methods are thread-safe, and only {@link #retain} blocks: the work is done by a {@link VolumeLoop}. */
+/** The named volumes of an agent. The methods are thread-safe, and only {@link #retain} and {@link #mount} block: the work is done by a {@link VolumeLoop}. */
 public final class HostedVolumes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostedVolumes.class);
     private static final Duration TICK = Duration.ofMillis(250);
@@ -76,20 +78,22 @@ public final class HostedVolumes implements AutoCloseable {
         hasCopies = !stored.isEmpty();
     }
 
-    /** Starts the loop, and returns the containers of the agent's previous run with their mounts. Called once. */
-    public List<ContainerConfig> recover(List<ContainerConfig> known, String bootId) {
-        known.stream()
-                .filter(config -> !config.task().volumes().isEmpty())
-                .forEach(config -> parts.tasks()
-                        .adopt(VolumeTasks.withPaths(
-                                config,
-                                binding -> stored.stream()
-                                        .filter(copy -> copy.state() == VolumeCopy.State.CURRENT
-                                                && copy.binding().equals(binding))
-                                        .findFirst()
-                                        .map(parts.store()::data))));
+    /** Takes over a launched container of the agent's previous run, and returns it with its mounts. Precedes {@link #start}. */
+    public ContainerConfig adopt(ContainerConfig config) {
+        var mounted = VolumeTasks.withPaths(
+                config,
+                binding -> stored.stream()
+                        .filter(copy -> copy.state() == VolumeCopy.State.CURRENT
+                                && copy.binding().equals(binding))
+                        .findFirst()
+                        .map(parts.store()::data));
+        parts.tasks().adopt(mounted);
+        return mounted;
+    }
+
+    /** Starts the loop. Called once. */
+    public void start(String bootId) {
         thread = Optional.of(Thread.ofPlatform().daemon().name("named-volumes").start(() -> run(bootId)));
-        return known.stream().map(this::mounted).toList();
     }
 
     private void run(String bootId) {
@@ -158,13 +162,25 @@ public final class HostedVolumes implements AutoCloseable {
         return adopting.contains(directory);
     }
 
-    /** Launches a container at once if it has no named volumes, and otherwise when they are ready. */
-    public void launch(ContainerConfig config) {
-        if (config.task().volumes().isEmpty()) {
-            parts.control().launch(config);
-        } else {
-            parts.tasks().enqueue(config);
-            wake();
+    /**
+     * Waits until a container's named volumes are ready, and returns it with their paths. After any outcome, the volumes may count as
+     * mounted until {@link #on} receives the container's end.
+     *
+     * @param progress receives a sentence that tells what the container waits for, and must not block
+     * @throws IOException with the cause as part of a sentence
+     */
+    public ContainerConfig mount(ContainerConfig config, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        var waiting = new VolumeTasks.Waiting(config, progress, new CompletableFuture<>());
+        progress.accept("Waiting for the task's volumes.");
+        parts.tasks().enqueue(waiting);
+        wake();
+        try {
+            return waiting.result().get();
+        } catch (ExecutionException e) {
+            throw new IOException(waiting.result().exceptionNow().getMessage(), e);
+        } finally {
+            parts.tasks().dequeue(config.containerId());
         }
     }
 

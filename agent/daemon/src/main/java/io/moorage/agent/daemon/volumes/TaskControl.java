@@ -4,7 +4,6 @@ import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.api.containerizer.ExecRequest;
 import java.io.IOException;
@@ -15,12 +14,6 @@ public interface TaskControl {
 
     /** Passes an input to the engine. */
     void offer(AgentInput input);
-
-    /** Reports an event of a container that has not reached its runtime. */
-    void report(ContainerEvent event);
-
-    /** Passes a container to its runtime. */
-    void launch(ContainerConfig container);
 
     ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException;
 

@@ -72,7 +72,7 @@ final class VolumeLoop implements VolumeEffects {
                 .map(LocalCopy::directory)
                 .collect(Collectors.toMap(name -> name, leases::stored));
         reconciler = new VolumeReconciler(this, clones, stored, deadlines);
-        admission = new MountAdmission(reconciler, parts.tasks(), parts.control(), store, leases);
+        admission = new MountAdmission(reconciler, parts.tasks(), store, leases);
         deadlines.forEach((name, until) -> attempt("enforce a lease", () -> leases.set(name, Optional.of(until))));
         cleanup = CompletableFuture.runAsync(
                 () -> stored.forEach(this::cleanUp),

@@ -17,7 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -26,7 +28,14 @@ final class VolumeTasks {
     private static final Duration STARTS_MAX = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(50);
 
-    /** A container that was passed to its runtime. */
+    /** A container whose launch waits for {@code result}. */
+    record Waiting(ContainerConfig config, Consumer<String> progress, CompletableFuture<ContainerConfig> result) {
+        void fail(String cause) {
+            result.completeExceptionally(new IOException(cause));
+        }
+    }
+
+    /** A container that may use its volumes. */
     record Mounted(ContainerConfig config, GuardedTask processes, boolean started) {
         boolean uses(Binding binding) {
             return mountsOf(binding).findAny().isPresent();
@@ -46,7 +55,7 @@ final class VolumeTasks {
     }
 
     private final TaskControl control;
-    private final Map<ContainerId, ContainerConfig> waiting = new LinkedHashMap<>();
+    private final Map<ContainerId, Waiting> waiting = new LinkedHashMap<>();
     private final Map<ContainerId, Mounted> mounted = new ConcurrentHashMap<>();
     private final List<Binding> held = new ArrayList<>();
     private final Map<ContainerId, Thread> frozenBy = new HashMap<>();
@@ -73,14 +82,16 @@ final class VolumeTasks {
                 config.parent());
     }
 
-    synchronized void enqueue(ContainerConfig config) {
-        if (!mounted.containsKey(config.containerId())) {
-            waiting.put(config.containerId(), config);
-        }
+    synchronized void enqueue(Waiting task) {
+        waiting.put(task.config().containerId(), task);
     }
 
-    synchronized List<ContainerConfig> waiting() {
-        return List.copyOf(waiting.values());
+    synchronized void dequeue(ContainerId id) {
+        waiting.remove(id);
+    }
+
+    synchronized List<Waiting> waiting() {
+        return waiting.values().stream().filter(task -> !task.result().isDone()).toList();
     }
 
     /** Counts a waiting container as mounted, unless a snapshot holds one of its volumes or it was killed. */
@@ -94,23 +105,8 @@ final class VolumeTasks {
         return free;
     }
 
-    synchronized void launch(ContainerConfig config) {
-        if (waiting.remove(config.containerId()) != null) {
-            control.launch(config);
-        }
-    }
-
-    /** Ends a container that still waits. */
-    synchronized void cancel(ContainerId id, String message) {
-        if (waiting.remove(id) != null) {
-            mounted.remove(id);
-            control.report(new ContainerEvent.Failed(id, message));
-        }
-    }
-
     /** A frozen task could not handle the signal, so its snapshot is given up. */
     synchronized void killed(ContainerId id) {
-        cancel(id, "The task was killed while it waited for its volumes.");
         Optional.ofNullable(frozenBy.get(id)).ifPresent(Thread::interrupt);
     }
 

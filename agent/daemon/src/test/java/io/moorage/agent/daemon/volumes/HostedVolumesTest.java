@@ -51,7 +51,10 @@ class HostedVolumesTest {
 
     @Test
     void shouldStartATaskWhoseOrdersComeLateAndKeepItsDataWithoutOrders() throws IOException {
-        host.submit("head -c 100000 /dev/urandom >$v1/file", VOLUME);
+        var id = host.submit("head -c 100000 /dev/urandom >$v1/file", VOLUME);
+        Await.until(
+                "the task reports its wait",
+                () -> host.progress.getOrDefault(id, "").startsWith("Waiting, because volume 'v1' cannot be mounted"));
         host.order(VOLUME);
         var data = host.data(VOLUME);
         Await.until("the task has written", () -> data.resolve("file").toFile().length() == 100_000);

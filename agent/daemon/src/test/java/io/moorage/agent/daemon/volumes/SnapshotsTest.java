@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Role;
 import io.moorage.api.VolumeSettings;
-import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.link.volume.NamedVolume;
 import io.moorage.testing.Await;
 import java.io.IOException;
@@ -121,7 +120,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void shouldDelayStartsButNotKillsDuringASnapshot() throws IOException {
+    void shouldDelayStartsButNotKillsDuringASnapshot() throws IOException, InterruptedException {
         var volume = volume("1", Duration.ZERO, "touch begun; until [ -e go ]; do sleep 0.02; done", "");
         host.run(IDLE, volume);
         host.requestSnapshot(volume);
@@ -129,15 +128,11 @@ class SnapshotsTest {
 
         var killed = host.submit(IDLE, volume);
         var delayed = host.submit(IDLE, volume);
-        Await.until(
-                "the task waits",
-                () -> host.events.stream().anyMatch(event -> event.containerId().equals(delayed)));
-        host.volumes.signalled(killed, 15);
+        Await.until("the task waits", () -> "Waiting while a volume is being copied.".equals(host.progress.get(delayed)));
+        host.launches.get(killed).interrupt();
+        host.launches.get(killed).join();
 
         assertThat(host.processes).hasSize(1);
-        assertThat(host.events)
-                .filteredOn(ContainerEvent.Failed.class::isInstance)
-                .hasSize(1);
         Files.createFile(host.work.resolve("go"));
         Await.until("the task starts", () -> host.processes.containsKey(delayed));
         assertThat(host.processes).doesNotContainKey(killed);

@@ -46,7 +46,8 @@ final class VolumeHost implements TaskControl, AutoCloseable {
     static final AgentId AGENT = new AgentId("a1");
 
     final Path work;
-    final List<ContainerEvent> events = new CopyOnWriteArrayList<>();
+    final Map<ContainerId, String> progress = new ConcurrentHashMap<>();
+    final Map<ContainerId, Thread> launches = new ConcurrentHashMap<>();
     final List<Boolean> suspensions = new CopyOnWriteArrayList<>();
     final Map<ContainerId, Process> processes = new ConcurrentHashMap<>();
     volatile HostedVolumes volumes;
@@ -79,7 +80,8 @@ final class VolumeHost implements TaskControl, AutoCloseable {
     }
 
     private void begin() {
-        volumes.recover(known, "boot");
+        known.forEach(volumes::adopt);
+        volumes.start("boot");
         processes.forEach((id, process) -> volumes.on(new ContainerEvent.Started(id, process.pid(), "")));
         volumes.registered(AGENT, message -> {
             var report = (ToMaster.VolumeReport) message;
@@ -168,7 +170,8 @@ final class VolumeHost implements TaskControl, AutoCloseable {
                 work.toString(),
                 new TreeMap<>(),
                 UUID.randomUUID().toString()));
-        volumes.launch(known.getLast());
+        var container = known.getLast();
+        launches.put(id, Thread.startVirtualThread(() -> launch(container)));
         return id;
     }
 
@@ -207,16 +210,17 @@ final class VolumeHost implements TaskControl, AutoCloseable {
     @Override
     public void offer(AgentInput input) {}
 
-    @Override
-    public void report(ContainerEvent event) {
-        events.add(event);
-    }
-
-    @Override
-    public void launch(ContainerConfig container) {
-        var process = shell(container, container.task().command().value());
-        volumes.on(new ContainerEvent.Started(container.containerId(), process.pid(), ""));
-        processes.put(container.containerId(), process);
+    /** Does what the agent's pipeline does. An interrupt stands for a kill. */
+    private void launch(ContainerConfig waiting) {
+        var id = waiting.containerId();
+        try {
+            var container = volumes.mount(waiting, cause -> progress.put(id, cause));
+            var process = shell(container, container.task().command().value());
+            volumes.on(new ContainerEvent.Started(id, process.pid(), ""));
+            processes.put(id, process);
+        } catch (IOException | InterruptedException e) {
+            volumes.on(new ContainerEvent.Failed(id, e.toString()));
+        }
     }
 
     @Override
@@ -234,6 +238,7 @@ final class VolumeHost implements TaskControl, AutoCloseable {
 
     @Override
     public void close() {
+        launches.values().forEach(Thread::interrupt);
         volumes.close();
         processes.values().forEach(process -> process.destroyForcibly().onExit().join());
     }

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.launch;
 
+import io.moorage.agent.runtime.FileTree;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
@@ -72,13 +73,24 @@ final class ContainerLaunch {
     }
 
     void start() {
-        post(() -> {
-            try {
-                prepare();
-            } finally {
-                prepared.complete(true);
-            }
-        });
+        if (!runIfInstant(0, () -> {})) {
+            pipeline.unstarted.add(id());
+        }
+        post(this::prepare);
+    }
+
+    /** Removes what the agent's previous run has prepared, and starts from the first step. Follows {@link #adopt}. */
+    void startAgain() {
+        queue.add(
+                () -> {
+                    ContainerEvent interrupted = new ContainerEvent.Failed(id(), "The agent restarted.");
+                    var unused = through(begun.reversed(), interrupted, this::endStep);
+                    begun.clear();
+                    FileTree.delete(Path.of(config.sandbox()));
+                    CompletableFuture.anyOf(pipeline.resumed, killed).join();
+                    prepare();
+                },
+                inline -> false);
     }
 
     private void prepare() {
@@ -95,6 +107,9 @@ final class ContainerLaunch {
                 if (killed.isDone()) {
                     throw new CancellationException();
                 }
+                if (!pipeline.unstarted.remove(id)) {
+                    throw new IOException("the agent cannot record the start. Check its disk");
+                }
                 runtime.launch(current);
                 handedOver = true;
             }
@@ -106,6 +121,8 @@ final class ContainerLaunch {
                                     new ExitStatus.Signalled(killed.join()),
                                     "The task was killed before it started.")
                             : failure(e));
+        } finally {
+            prepared.complete(true);
         }
     }
 
@@ -129,11 +146,13 @@ final class ContainerLaunch {
     }
 
     /** Takes over a container of the agent's previous run, which may have stopped in any step. */
-    List<StepContext> adopt() {
+    List<StepContext> adopt(boolean launched) {
         var contexts = begin(steps, config);
         contexts.forEach(one -> one.result.complete(LaunchStep.Change.NONE));
-        handedOver = true;
-        prepared.complete(true);
+        if (launched) {
+            handedOver = true;
+            prepared.complete(true);
+        }
         return contexts;
     }
 
@@ -174,6 +193,7 @@ final class ContainerLaunch {
     /** Called under the pipeline's lock, so a container is either killed here or known to its runtime. */
     void signal(int signal) {
         lastSignal = signal;
+        pipeline.unstarted.remove(id()); // A restart must not revive it.
         if (handedOver || ended) {
             runtime.signal(config.containerId(), signal);
         }
@@ -194,6 +214,7 @@ final class ContainerLaunch {
 
     /** Cleans up after a container that is removed without a terminal event. */
     void remove() {
+        pipeline.unstarted.remove(id());
         if (!ended) {
             cancel(LaunchPipeline.SIGKILL);
             post(() -> endSteps(new ContainerEvent.Failed(config.containerId(), "The container was removed.")));

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * The runner that takes each container through the {@link LaunchStep}s and then to the first runtime that accepts it. Stages run in order,
  * and the steps of a stage together. Runtimes are called one at a time, under this object's lock, which their events never need.
  *
- * <p>Nothing is stored. After a restart, the runtime reports a container that was still being prepared as failed, and its steps clean up.
+ * <p>After a restart, the steps of a container that was still being prepared clean up, and run again once {@link #resume} is called.
  */
 public final class LaunchPipeline implements Containerizer, ImageUsers {
     public static final int SIGKILL = 9;
@@ -36,6 +36,8 @@ public final class LaunchPipeline implements Containerizer, ImageUsers {
     private static final Logger LOG = LoggerFactory.getLogger(LaunchPipeline.class);
 
     final Timing timing;
+    final UnstartedContainers unstarted;
+    final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
     volatile boolean closed;
 
     private final List<Containerizer> runtimes;
@@ -53,16 +55,18 @@ public final class LaunchPipeline implements Containerizer, ImageUsers {
                 new Timing(Duration.ofSeconds(1), Duration.ofSeconds(3), Duration.ofSeconds(10));
     }
 
-    public LaunchPipeline(List<Containerizer> runtimes, List<List<LaunchStep>> stages, Timing timing) {
+    public LaunchPipeline(
+            List<Containerizer> runtimes, List<List<LaunchStep>> stages, UnstartedContainers unstarted, Timing timing) {
         this.runtimes = List.copyOf(runtimes);
         this.stages = List.copyOf(stages);
+        this.unstarted = unstarted;
         this.timing = timing;
     }
 
     /** Returns a pipeline with one runtime, and a stage for each step. */
     public static LaunchPipeline of(Containerizer runtime, LaunchStep... steps) {
         return new LaunchPipeline(
-                List.of(runtime), Stream.of(steps).map(List::of).toList(), Timing.DEFAULT);
+                List.of(runtime), Stream.of(steps).map(List::of).toList(), UnstartedContainers.NONE, Timing.DEFAULT);
     }
 
     @Override
@@ -83,13 +87,23 @@ public final class LaunchPipeline implements Containerizer, ImageUsers {
     public synchronized void recover(List<ContainerConfig> known, ContainerListener events) {
         listener = events;
         known.stream().filter(config -> !accepts(config)).forEach(config -> events.on(noRuntime(config)));
-        var restored = known.stream().filter(this::accepts).map(this::restore).toList();
+        var interrupted = unstarted.load();
+        var restored = new ArrayList<ContainerConfig>();
+        var repeated = new ArrayList<ContainerLaunch>();
         var adopted = new ArrayList<StepContext>();
-        for (var config : restored) {
+        for (var journalled : known.stream().filter(this::accepts).toList()) {
+            boolean repeat = interrupted.contains(journalled.containerId());
+            var config = repeat ? journalled : restore(journalled);
             var launch = create(config, events);
             launches.put(config.containerId(), launch);
-            adopted.addAll(launch.adopt());
+            adopted.addAll(launch.adopt(!repeat));
+            if (repeat) {
+                repeated.add(launch);
+            } else {
+                restored.add(config);
+            }
         }
+        interrupted.stream().filter(id -> !launches.containsKey(id)).forEach(unstarted::remove);
         steps().forEach(step -> step.recover(adopted.stream()
                 .filter(one -> step.select(one.config()).contains(one.step))
                 .toList()));
@@ -106,6 +120,12 @@ public final class LaunchPipeline implements Containerizer, ImageUsers {
                 own.forEach(config -> on(new ContainerEvent.Failed(config.containerId(), message)));
             }
         }
+        repeated.forEach(ContainerLaunch::startAgain);
+    }
+
+    /** Lets the interrupted preparations begin again. Their steps need the master, so call this once the agent has registered. */
+    public void resume() {
+        resumed.complete(true);
     }
 
     private ContainerConfig restore(ContainerConfig config) {

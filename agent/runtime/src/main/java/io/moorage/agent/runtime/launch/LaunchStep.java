@@ -58,7 +58,7 @@ public interface LaunchStep {
         return Change.NONE;
     }
 
-    /** Repeats the part of a {@link Change} that other steps need after a restart of the agent. */
+    /** Repeats the part of a {@link Change} that others need after a restart of the agent, for a container that was launched. */
     default ContainerConfig restore(ContainerConfig config) {
         return config;
     }
@@ -84,7 +84,7 @@ public interface LaunchStep {
 
     /**
      * Cleans up, and returns the terminal event to report. Steps end in reverse order, after any outcome of {@link #prepare}. If the
-     * agent stops first, its next run calls this again.
+     * agent stops first, its next run calls this again, and may then prepare the same container again.
      */
     default ContainerEvent ended(StepContext context, ContainerEvent event) throws InterruptedException {
         return event;

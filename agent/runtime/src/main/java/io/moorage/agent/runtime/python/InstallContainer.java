@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,15 +27,16 @@ public final class InstallContainer {
     /** The directory in its sandbox that it creates. */
     static final String RESULT = "environment";
 
-    private static final String SUFFIX = ".python";
+    /** A task that is prepared again gets another ID, because its previous installation may still be being destroyed. */
+    private static final Pattern SUFFIX = Pattern.compile("\\.python-[0-9a-f]{8}$");
+
     private static final Set<String> LIMITED = Set.of(Resources.CPUS, Resources.MEM);
 
     private InstallContainer() {}
 
     /** Returns the task's container for that of an installation, and any other ID unchanged. */
     public static ContainerId taskOf(ContainerId id) {
-        var text = id.value();
-        return text.endsWith(SUFFIX) ? new ContainerId(text.substring(0, text.length() - SUFFIX.length())) : id;
+        return new ContainerId(SUFFIX.matcher(id.value()).replaceFirst(""));
     }
 
     static ContainerConfig of(ContainerConfig container, Path sandbox, Path script) {
@@ -67,7 +69,7 @@ public final class InstallContainer {
                 .settings(TaskSettings.of(task).withSteps(List.of()))
                 .build();
         return new ContainerConfig(
-                new ContainerId(container.containerId().value() + SUFFIX),
+                new ContainerId("%s.python-%.8s".formatted(container.containerId().value(), UUID.randomUUID())),
                 container.frameworkId(),
                 installation,
                 sandbox.toString(),

@@ -13,6 +13,7 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.testing.Await;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -87,18 +88,34 @@ class LaunchPipelineTest {
     }
 
     private void launch(List<List<LaunchStep>> stages) {
+        start(stages, List.of());
+        pipeline.launch(container());
+    }
+
+    private void start(List<List<LaunchStep>> stages, List<ContainerConfig> known) {
         pipeline = new LaunchPipeline(
-                List.of(new RecordingContainerizer(heard::add)), stages, new LaunchPipeline.Timing(PACE, PACE, grace));
-        pipeline.recover(List.of(), event -> {
+                List.of(new RecordingContainerizer(heard::add)),
+                stages,
+                UnstartedContainers.in(directory.resolve("unstarted")),
+                new LaunchPipeline.Timing(PACE, PACE, grace));
+        pipeline.recover(known, event -> {
             if (event instanceof ContainerEvent.Progress progress) {
                 reports.add(progress.message());
             } else {
                 heard.add(event);
             }
         });
+    }
+
+    private ContainerConfig container() {
         var task = TaskInfo.builder(new TaskId("t"), new AgentId("a")).build();
-        pipeline.launch(new ContainerConfig(
-                ID, new FrameworkId("f"), task, directory.resolve("runs/c").toString(), new TreeMap<>(), ""));
+        return new ContainerConfig(
+                ID, new FrameworkId("f"), task, directory.resolve("runs/c").toString(), new TreeMap<>(), "");
+    }
+
+    private void restart(LaunchStep step) {
+        pipeline.close();
+        start(List.of(List.of(step)), List.of(container()));
     }
 
     private <T> T next(Class<T> type) throws InterruptedException {
@@ -204,6 +221,50 @@ class LaunchPipelineTest {
 
         next(ContainerEvent.Exited.class);
         assertThat(ended).containsExactly("a");
+    }
+
+    @Test
+    void shouldCleanUpAndPrepareAgainAfterARestartButStartOnlyOnce() throws IOException, InterruptedException {
+        launch(List.of(List.of(new Step("a", gate::acquire))));
+        var leftover = Files.createDirectories(directory.resolve("runs/c/half"));
+        Await.until("the step waits", gate::hasQueuedThreads);
+
+        restart(quick("a"));
+        Await.until("the leftovers are removed", () -> Files.notExists(leftover));
+        assertThat(ended).containsExactly("a");
+        assertThat(heard).isEmpty();
+        pipeline.resume();
+        assertThat(next(ContainerConfig.class).environment()).containsEntry("STEPS", "a");
+
+        restart(quick("a"));
+        pipeline.resume();
+        pipeline.signal(ID, 15);
+        assertThat(next(Integer.class)).as("the runtime has the container").isEqualTo(15);
+        assertThat(ended).containsExactly("a");
+    }
+
+    @Test
+    void shouldKillATaskThatWaitsToBePreparedAgain() throws InterruptedException {
+        launch(List.of(List.of(new Step("a", gate::acquire))));
+        restart(quick("a"));
+
+        pipeline.signal(ID, 15);
+
+        assertThat(next(ContainerEvent.Exited.class).exit()).isEqualTo(new ExitStatus.Signalled(15));
+    }
+
+    @Test
+    void shouldNotPrepareAKilledTaskAgain() throws InterruptedException {
+        grace = PACE;
+        launch(List.of(List.of(new Step("a", gate::acquireUninterruptibly))));
+        Await.until("the step waits", gate::hasQueuedThreads);
+        pipeline.signal(ID, 15);
+        next(ContainerEvent.Exited.class);
+
+        restart(quick("a"));
+        pipeline.signal(ID, 9);
+
+        assertThat(next(Integer.class)).as("the runtime reports its end").isEqualTo(9);
     }
 
     @Test

@@ -27,7 +27,7 @@ class RuntimeSelectionTest {
     private final RecordingRuntime odd = new RecordingRuntime("odd", id -> id.endsWith("1"));
     private final RecordingRuntime any = new RecordingRuntime("any", id -> !id.startsWith("nobody"));
     private final LaunchPipeline runtimes =
-            new LaunchPipeline(List.of(odd, any), List.of(), LaunchPipeline.Timing.DEFAULT);
+            new LaunchPipeline(List.of(odd, any), List.of(), UnstartedContainers.NONE, LaunchPipeline.Timing.DEFAULT);
 
     @TempDir
     private Path sandbox;
