@@ -202,6 +202,21 @@ class AgentVerbsTest {
     }
 
     @Test
+    void shouldNameTheClusterResourcesThatMarkingGoneFrees() {
+        master.answer("POST /moorage/v1/agents/c-A0/gone", 200, "{}");
+        master.answer("POST /moorage/v1/agents/c-A1/gone", 200, "{}");
+        master.answer(
+                "GET /moorage/v1/cluster-resources",
+                200,
+                "{\"resources\":[{\"name\":\"seats\",\"byAgent\":{\"c-A0\":2.0,\"c-A7\":5.0}}]}");
+
+        assertThat(terminal.run("mark-gone", "one").output()).contains("Freed 2 of cluster resource 'seats'.");
+        assertThat(terminal.run("mark-gone", "two").output())
+                .contains("Marked agent 'two' as gone.")
+                .doesNotContain("Freed");
+    }
+
+    @Test
     void shouldReserveForARole() {
         // given
         master.answer("POST /moorage/v1/agents/c-A0/reserve", 200, "{}");

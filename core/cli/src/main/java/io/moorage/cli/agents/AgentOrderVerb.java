@@ -82,6 +82,8 @@ public abstract class AgentOrderVerb extends AskingVerb {
         @Option(names = "--yes", description = LossConfirmation.YES)
         private boolean yes;
 
+        private String freed = "";
+
         public MarkGone(Invocation invocation) {
             super(invocation);
         }
@@ -93,12 +95,14 @@ public abstract class AgentOrderVerb extends AskingVerb {
 
         @Override
         Answer send(Agents agents, String id) {
+            freed = agents.clusterResourcesOf(id);
             return agents.giveUp(this, id, AgentApi.MARK_AGENT_GONE, LossRequest::new);
         }
 
         @Override
         String done(String name) {
-            return "Marked agent '%s' as gone.".formatted(name);
+            return "Marked agent '%s' as gone.".formatted(name)
+                    + (freed.isEmpty() ? "" : " Freed %s. Make sure that its tasks have stopped.".formatted(freed));
         }
     }
 }

@@ -8,9 +8,11 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.command.Verb;
+import io.moorage.cli.text.Words;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.AgentApi;
+import io.moorage.protocol.api.ClusterResourceApi;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -94,6 +96,18 @@ public final class Agents {
         return id.equals(said)
                 || id.endsWith("-" + said)
                 || agent.path("hostname").asText().equals(said);
+    }
+
+    /** Returns what an agent's tasks hold, such as {@code 2 of cluster resource 'seats'}, or an empty string. */
+    String clusterResourcesOf(String id) {
+        var list = master.get(ClusterResourceApi.LIST_CLUSTER_RESOURCES.url()).json();
+        return Json.elements(list.path("resources")).stream()
+                .filter(resource -> resource.path("byAgent").has(id))
+                .map(resource -> "%s of cluster resource '%s'"
+                        .formatted(
+                                Words.number(resource.path("byAgent").path(id).asDouble()),
+                                resource.path("name").asText()))
+                .collect(Collectors.joining(", "));
     }
 
     /** Sends an operation whose path is {@code /agents/{agentId}/VERB}. */

@@ -40,7 +40,7 @@ final class ClusterResourceLack {
                         && state.agent(id).filter(LiveAgent::connected).isEmpty())
                 .sorted(Comparator.comparing(AgentId::value))
                 .limit(Explainer.EXAMPLES_MAX)
-                .map(id -> "; disconnected agent '%s' holds %s until it returns or is marked gone"
+                .map(id -> "; disconnected agent '%s' holds %s until it returns or an operator marks it gone"
                         .formatted(id.value(), new Scalar(declared.heldOn(id).thousandths(name))))
                 .collect(Collectors.joining());
         return Optional.of("cluster resource '%s' has %s of %s in use, and the task needs %s%s"

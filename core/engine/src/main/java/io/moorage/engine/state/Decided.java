@@ -113,7 +113,11 @@ public record Decided(
                 .sorted(Comparator.comparing(AdmittedAgent::since).thenComparing(AdmittedAgent::slot))
                 .map(AdmittedAgent::id)
                 .toList();
-        var kept = agents.minusAll(gone.subList(0, Math.max(0, gone.size() - GONE_MAX)));
+        // An operator must still be able to name an agent that holds cluster resources.
+        var kept = agents.minusAll(gone.stream()
+                .filter(id -> clusterResources.heldOn(id).isEmpty())
+                .limit(Math.max(0, gone.size() - GONE_MAX))
+                .toList());
         return copy(next -> next.agents = kept);
     }
 

@@ -2,7 +2,6 @@ package io.moorage.engine.state;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
-import io.moorage.api.Resources;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.DurableChange.AgentAdmitted;
 import io.moorage.engine.change.DurableChange.AgentDeactivated;
@@ -78,7 +77,6 @@ public final class DecidedAppliers {
             case AgentMarkedGone marked ->
                 agent(decided, marked.agentId(), agent -> agent.gone(marked.at(), marked.cause()))
                         .with(decided.clusterResources()
-                                .withHeld(marked.agentId(), Resources.NONE)
                                 .withBrought(marked.agentId().value(), List.of()))
                         .withFewerGone();
             case AgentReactivated reactivated -> agent(decided, reactivated.agentId(), AdmittedAgent::reactivated);

@@ -32,7 +32,8 @@ public final class AgentRemovals {
     public static Result markGone(View view, Command.MarkAgentGone command, Instant now) {
         var id = command.agentId();
         var result = new MarkAgentGoneHandler().handle(view, command, now);
-        if (!(result instanceof Result.Outcome outcome) || outcome.changes().isEmpty()) {
+        if (!(result instanceof Result.Outcome outcome)
+                || view.decided().agent(id).filter(AdmittedAgent::gone).isPresent()) {
             return result;
         }
         var held = heldBy(view, id);

@@ -76,7 +76,7 @@ public final class DownMachines {
 
     /** An agent that was taken down keeps its cluster resources until it reports that nothing runs there. */
     private static void releaseIfIdle(View view, Result.Draft draft, AgentId id, ToMaster.Register register) {
-        if (!view.decided().clusterResources().heldOn(id).isEmpty()
+        if (MarkAgentGoneHandler.holdsClusterResources(view, id)
                 && register.executors().isEmpty()
                 && register.tasks().stream().allMatch(task -> task.state().terminal())) {
             draft.change(new ClusterResourcesHeld(id, Resources.NONE));

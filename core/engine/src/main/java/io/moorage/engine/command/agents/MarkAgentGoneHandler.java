@@ -1,9 +1,11 @@
 package io.moorage.engine.command.agents;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.engine.change.DurableChange.AgentMarkedGone;
+import io.moorage.engine.change.DurableChange.ClusterResourcesHeld;
 import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.command.Command.MarkAgentGone;
 import io.moorage.engine.command.Handler;
@@ -27,7 +29,7 @@ public final class MarkAgentGoneHandler implements Handler<MarkAgentGone> {
     public Result handle(View view, MarkAgentGone command, Instant now) {
         var id = command.agentId();
         if (view.decided().agent(id).filter(AdmittedAgent::gone).isPresent()) {
-            return Result.Outcome.NOTHING;
+            return release(view, new Result.Draft(), id).build();
         }
         return NamedAgent.handle(view, id, "decommission", agent -> {
             var draft = new Result.Draft();
@@ -47,7 +49,23 @@ public final class MarkAgentGoneHandler implements Handler<MarkAgentGone> {
                 StatusReason.AGENT_REMOVED_BY_OPERATOR,
                 AgentFate.GONE);
         draft.change(change(view, id, cause, now));
+        // Only these two causes show that no task runs. A provider's list can lack a machine that still does.
+        if (cause == GoneCause.OPERATOR || cause == GoneCause.DRAINED) {
+            release(view, draft, id);
+        } else if (holdsClusterResources(view, id)) {
+            draft.effect(new Note(
+                    "Agent '%1$s' keeps its cluster resources. Once its machine is off, run 'moor mark-gone %1$s'."
+                            .formatted(id.value())));
+        }
         Departures.leave(view, draft, id, farewell, now);
+    }
+
+    static boolean holdsClusterResources(View view, AgentId id) {
+        return !view.decided().clusterResources().heldOn(id).isEmpty();
+    }
+
+    private static Result.Draft release(View view, Result.Draft draft, AgentId id) {
+        return holdsClusterResources(view, id) ? draft.change(new ClusterResourcesHeld(id, Resources.NONE)) : draft;
     }
 
     static AgentMarkedGone change(View view, AgentId id, GoneCause cause, Instant now) {

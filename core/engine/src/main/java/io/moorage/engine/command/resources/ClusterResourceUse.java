@@ -12,7 +12,7 @@ import java.util.Set;
 /**
  * Stores what each agent's tasks hold of cluster resources, in the turn that changes it. A turn's effects follow its
  * commit, so no agent receives a launch that the registry does not count. Only the agent's own reports lower the amount,
- * or its removal for good.
+ * or an operator who marks it gone.
  */
 public final class ClusterResourceUse {
     private final Set<AgentId> changed = new LinkedHashSet<>();

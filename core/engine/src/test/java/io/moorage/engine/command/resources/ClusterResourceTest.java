@@ -16,10 +16,13 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.Unavailability;
+import io.moorage.api.Value;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.machine.MachineTemplate;
+import io.moorage.api.machine.Retirement;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.allocation.ClusterResourceOffers;
 import io.moorage.engine.command.Command;
@@ -109,16 +112,49 @@ class ClusterResourceTest {
         one.closeLink();
         two.closeLink();
         scene.advance(Duration.ofMinutes(5)).advance(Duration.ofDays(60));
-        assertThat(scene.state()
-                        .decided()
-                        .agent(other(holder).id())
-                        .orElseThrow()
-                        .gone())
-                .isTrue();
+        assertThat(isGone(other(holder))).isTrue();
         assertThat(inUse()).isEqualTo(2);
 
         scene.submit(new Command.MarkAgentGone(new Ticket(2), holder.id(), Optional.empty()));
         assertThat(inUse()).isZero();
+    }
+
+    @Test
+    void shouldKeepSeatsOfAMachineThatItsPoolGivesUpUntilAnOperatorConfirms() {
+        set(2);
+        scene.submit(new Command.MarkAgentGone(new Ticket(2), one.id()));
+        scene.submit(new Command.MarkAgentGone(new Ticket(3), two.id()));
+        var rented = agent("m1")
+                .like(MachineAttributes.MACHINE, new Value.Text("m1"))
+                .like(MachineAttributes.POOL, new Value.Text("burst"))
+                .register();
+        var framework = scene.framework("a");
+        launch(framework, "t", 2);
+        rented.closeLink();
+
+        framework.call(new SchedulerCall.RetireAgent(rented.id(), Retirement.GONE, Optional.empty()));
+        assertThat(isGone(rented)).isTrue();
+        scene.takeOver();
+        assertThat(inUse()).isEqualTo(2);
+
+        scene.submit(new Command.MarkAgentGone(new Ticket(4), rented.id(), Optional.of(Set.of())));
+        assertThat(inUse()).isZero();
+    }
+
+    @Test
+    void shouldKeepSeatsOfAnAgentThatUnregistersUntilItsTasksHaveEnded() {
+        set(2);
+        var framework = scene.framework("a");
+        var holder = launch(framework, "t", 2);
+
+        scene.submit(new Command.UnregisterAgent(holder.id(), holder.session()));
+        assertThat(holder.heard(ToAgent.Drain.class)).hasSize(1);
+        assertThat(inUse()).isEqualTo(2);
+
+        var uuid = holder.says(framework.id(), new TaskId("t"), TaskState.TASK_KILLED);
+        framework.call(new SchedulerCall.Acknowledge(new TaskId("t"), holder.id(), uuid));
+        assertThat(inUse()).isZero();
+        assertThat(isGone(holder)).isTrue();
     }
 
     @Test
@@ -348,6 +384,10 @@ class ClusterResourceTest {
 
     private FakeAgent agent(String name) {
         return new FakeAgent(scene, name).advertises(Capabilities.CLUSTER_RESOURCES);
+    }
+
+    private boolean isGone(FakeAgent agent) {
+        return scene.state().decided().agent(agent.id()).orElseThrow().gone();
     }
 
     private FakeAgent other(FakeAgent agent) {
