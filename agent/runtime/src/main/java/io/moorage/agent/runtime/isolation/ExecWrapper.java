@@ -15,12 +15,10 @@ public final class ExecWrapper {
 
     /**
      * Returns one isolator's command prefix, whose restrictions the command must get too. A prefix that creates namespaces is left out
-     * for a process task of the agent's own user: the command joins the task's, in which it could not create them again. Another user's
-     * prefix creates a user namespace, which a root agent cannot enter safely, so the command gets namespaces of its own.
+     * for a process task: the command joins the task's, in which it could not create them again.
      */
     public static List<String> of(Launch launch, List<String> commandPrefix) {
         return RuntimeFeatures.runtimeOf(launch.config().task()).equals(RuntimeStatus.PROCESS)
-                        && launch.uid().orElse(0) == 0
                         && countTools(commandPrefix) > 0
                 ? List.of()
                 : commandPrefix;

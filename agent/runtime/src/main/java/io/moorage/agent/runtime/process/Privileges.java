@@ -104,6 +104,14 @@ record Privileges(Map<String, String> status, List<String> limits, String label)
         return options;
     }
 
+    /** Returns the exec prefix that leaves the root of a user namespace only these capabilities. Entering one grants them all. */
+    List<String> capabilityPrefix() {
+        var kept = BitSet.valueOf(new long[] {mask("CapPrm")}).stream()
+                .mapToObj(bit -> ",+cap_" + bit)
+                .collect(Collectors.joining());
+        return List.of("setpriv", "--bounding-set=-all" + kept, "--");
+    }
+
     private boolean differs(Privileges other, String name) {
         return !field(name).equals(other.field(name));
     }

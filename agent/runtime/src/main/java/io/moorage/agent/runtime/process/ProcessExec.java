@@ -44,10 +44,7 @@ final class ProcessExec implements ExecProcess {
             Map<String, String> secrets,
             ExecRequest request)
             throws IOException {
-        // The condition must match that of ExecWrapper, which keeps all prefixes for another user.
-        var task = user.filter(who -> who.uid() != 0).isPresent()
-                ? ConfinedProcess.below(pid)
-                : ConfinedProcess.inNamespacesBelow(pid, ContainerStart.argv(container.task()));
+        var task = ConfinedProcess.inNamespacesBelow(pid, ContainerStart.argv(container.task()));
         marker = ExecMarker.create(container);
         child = new AttachedChild(request.terminal().isPresent());
         try {
@@ -110,6 +107,9 @@ final class ProcessExec implements ExecProcess {
             prefix.add("setpriv");
             prefix.addAll(options);
             prefix.add("--");
+        }
+        if (namespaces.makesRoot()) {
+            prefix.addAll(privileges.capabilityPrefix());
         }
         if (namespaces.forks()) {
             // Otherwise Ctrl-C would kill nsenter, even if the command handles it.

@@ -21,6 +21,7 @@ final class TaskNamespaces implements AutoCloseable {
     private final List<Descriptor> held = new ArrayList<>();
     private final Map<String, Path> differing = new LinkedHashMap<>();
     private boolean switchesUser;
+    private boolean makesRoot;
 
     /**
      * Opens those of a process and returns the exec prefix that enters them; empty if all are the agent's.
@@ -38,15 +39,21 @@ final class TaskNamespaces implements AutoCloseable {
                 }
             }
         }
-        // Inside a user namespace, the task would control the program that drops privileges.
-        // Outside it, its owner has all capabilities over it, and could undo its mounts.
+        var ordinary = user.filter(who -> asRoot && who.uid() != 0);
         if (asRoot && differing.containsKey("user")) {
-            throw new IOException("the task has its own user namespace");
+            // Inside a user namespace, the task would control any program that drops root's privileges.
+            // Outside it, its owner has all capabilities over it, and could undo its mounts.
+            var who = ordinary.orElseThrow(() -> new IOException("the task has its own user namespace"));
+            long uid = idInside(process.resolve("uid_map"), who.uid());
+            long gid = idInside(process.resolve("gid_map"), who.gid());
+            if (!Files.isSameFile(process.resolve("ns/user"), differing.get("user"))) {
+                throw new IOException("the task has changed its user namespace");
+            }
+            makesRoot = uid == 0;
+            return enterAs(uid, gid, root);
         }
-        if (asRoot
-                && !hasHostsPrograms(root)
-                && user.filter(who -> who.uid() != 0).isPresent()) {
-            return enterAs(user.orElseThrow(), root);
+        if (ordinary.isPresent() && !hasHostsPrograms(root)) {
+            return enterAs(ordinary.get().uid(), ordinary.get().gid(), root);
         }
         if (differing.containsKey("mount") || !Files.isSameFile(root, Path.of("/"))) {
             if (!hasHostsPrograms(root)) {
@@ -66,17 +73,29 @@ final class TaskNamespaces implements AutoCloseable {
 
     /**
      * Lets nsenter itself switch the user, so that none of the task's files runs as root. The command has no supplementary groups and
-     * no capabilities. Its bounding set stays, because nsenter needs it, but it cannot gain privileges.
+     * no capabilities on the host. Its bounding set stays, because nsenter needs it, but it cannot gain privileges.
      */
-    private List<String> enterAs(HostUser user, Path root) {
+    private List<String> enterAs(long uid, long gid, Path root) {
         switchesUser = true;
         differing.put("root", root);
         differing.put("wd", root);
-        var prefix = new ArrayList<>(List.of(
-                "setpriv", "--no-new-privs", "--", "nsenter", "--setuid=" + user.uid(), "--setgid=" + user.gid()));
+        var prefix = new ArrayList<>(
+                List.of("setpriv", "--no-new-privs", "--", "nsenter", "--setuid=" + uid, "--setgid=" + gid));
         differing.forEach((option, path) -> prefix.add("--" + option + "=" + path));
         prefix.add("--");
         return prefix;
+    }
+
+    /** Returns the ID that stands for one of the host's; see user_namespaces(7). */
+    private static long idInside(Path map, int hostId) throws IOException {
+        for (var line : Files.readAllLines(map)) {
+            var fields = line.strip().split(" +", -1);
+            long offset = Integer.toUnsignedLong(hostId) - Long.parseLong(fields[1]);
+            if (offset >= 0 && offset < Long.parseLong(fields[2])) {
+                return Long.parseLong(fields[0]) + offset;
+            }
+        }
+        throw new IOException("the task's user namespace does not map its user");
     }
 
     private static boolean hasHostsPrograms(Path root) throws IOException {
@@ -87,6 +106,11 @@ final class TaskNamespaces implements AutoCloseable {
     /** Whether the prefix has dropped all privileges already. */
     boolean switchesUser() {
         return switchesUser;
+    }
+
+    /** Whether the task's user is root in its user namespace. */
+    boolean makesRoot() {
+        return makesRoot;
     }
 
     /** Whether the command will be a child of nsenter instead of replacing it. */

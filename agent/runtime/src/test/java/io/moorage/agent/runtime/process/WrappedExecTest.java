@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,15 +25,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("isolation")
 class WrappedExecTest {
     private static final String SCRIPT =
-            "id -un; nice; readlink /proc/self/ns/net /proc/self/ns/mnt; grep CapEff /proc/self/status; test -w /var/tmp; echo $?";
+            "id -u; nice; readlink /proc/self/ns/net /proc/self/ns/mnt /proc/self/ns/user; grep CapEff /proc/self/status; test -w /var/tmp; echo $?";
 
     @ParameterizedTest
     @CsvSource({
-        "root, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --cap-drop ALL --, true",
-        "root, /usr/bin/unshare --net --mount, true",
-        "nobody, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --, false"
+        "root, 0, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --cap-drop ALL --",
+        "root, 0, /usr/bin/unshare --net --mount",
+        "nobody, 65534, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-pid --",
+        "nobody, 0, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-user --uid 0 --",
+        "nobody, 0, unshare --map-root-user --net --mount"
     })
-    void shouldHaveTheTasksRestrictions(String user, String prefix, boolean joins, @TempDir Path directory)
+    void shouldHaveTheTasksRestrictions(String user, int uid, String prefix, @TempDir Path directory)
             throws Exception {
         Files.setAttribute(directory, "unix:mode", 0755);
         var config = ProcessConfig.in(directory.resolve("keeper")).with(HostUsers.named());
@@ -49,24 +52,32 @@ class WrappedExecTest {
             var seen = Await.until(
                     "the task has described itself",
                     () -> Files.readString(agent.sandbox(id).resolve("stdout")),
-                    text -> text.lines().count() == 6);
+                    text -> text.lines().count() == 7);
 
             var result = ExecResult.of(
                     agent.runtime.exec(agent.launched.getFirst(), pid, ExecResult.shell(SCRIPT, Optional.empty())));
 
-            if (joins) {
-                assertThat(result).isEqualTo(new ExecResult(seen, "", new ExitStatus.Exited(0)));
-            } else {
-                assertThat(result.stdout().replaceAll("\\[[0-9]+\\]", ""))
-                        .isEqualTo(seen.replaceAll("\\[[0-9]+\\]", ""));
-            }
+            assertThat(result).isEqualTo(new ExecResult(seen, "", new ExitStatus.Exited(0)));
             assertThat(seen)
-                    .startsWith(user)
+                    .startsWith(uid + "\n")
                     .doesNotContain(
                             Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString());
+            var sleeper = agent.runtime.exec(
+                    agent.launched.getFirst(), pid, ExecResult.shell("exec sleep 601", Optional.empty()));
+            var command = Await.until("the command runs", () -> sleeping(sleeper.pid()), Optional::isPresent);
+            assertThat(command.orElseThrow().info().user()).contains(user);
+            sleeper.signal(9);
+            ExecResult.of(sleeper);
         } finally {
             agent.close();
             KeeperContainers.end(directory, agent.launched);
         }
+    }
+
+    private static Optional<ProcessHandle> sleeping(long pid) {
+        return ProcessHandle.of(pid).stream()
+                .flatMap(first -> Stream.concat(Stream.of(first), first.descendants()))
+                .filter(one -> one.info().command().orElse("").endsWith("/sleep"))
+                .findFirst();
     }
 }
