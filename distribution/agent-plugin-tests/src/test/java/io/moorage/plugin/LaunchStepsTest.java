@@ -265,6 +265,25 @@ class LaunchStepsTest {
     }
 
     @Test
+    void shouldGiveATeamOnlyGrantedStepsAndNoRuntimeThatCannotConfine() throws IOException {
+        var policy = """
+                {"default": {"unrestricted": true}, "roles": {"red": {}, "blue": {"steps": ["greet"], "runtimes": ["*"]}}}""";
+        moor("rules", "apply", "--launch-policy", file("teams.json", policy));
+        var job = "moorage: 1\nkind: job\nid: team\nmem: 32MiB\ncommand: echo $GREETING\nrole: %s\n%s\n";
+
+        assertThatThrownBy(() -> moor("run", file("team.yaml", job.formatted("red", "prepare: {greet: {}}"))))
+                .hasMessageContaining("rule 'steps' of role 'red' does not allow 'greet'");
+        for (var role : List.of("red", "blue")) {
+            var podman = job.formatted(role, "runtime: podman\nimage: " + PodmanStore.IMAGE);
+            assertThatThrownBy(() -> moor("run", file("team.yaml", podman)))
+                    .hasMessageContaining("runtime 'podman' cannot confine the tasks of teams");
+        }
+        assertThat(moor("run", file("team.yaml", job.formatted("blue", "prepare: {greet: {}}"))))
+                .contains("hello");
+        moor("rm", "team");
+    }
+
+    @Test
     void shouldRefuseBadStepsAtSubmission() {
         var refusals = Map.of(
                 "gret: {}", "no agent plugin provides it (steps that exist: greet)",

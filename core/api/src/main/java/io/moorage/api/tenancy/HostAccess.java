@@ -20,8 +20,7 @@ public final class HostAccess {
 
     /** Returns a digest for each user, mount, privilege and similar setting that the task uses in the role. */
     public static Stream<String> of(Role role, TaskInfo task) {
-        return ProcessAccess.all(task)
-                .flatMap(process -> NOTHING_ALLOWED.violations(process, user -> false, false).stream())
+        return NOTHING_ALLOWED.violations(task, user -> false, false).stream()
                 .map(use -> digest(role.value() + " " + use.rule() + " " + use.subject()));
     }
 

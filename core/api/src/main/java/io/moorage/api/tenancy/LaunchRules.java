@@ -4,6 +4,9 @@ import io.moorage.api.ContainerInfo;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.RuntimeStatus;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,6 +38,8 @@ public record LaunchRules(
             Map.entry(HostGrants.LOCAL_URLS, List.of()),
             Map.entry(HostGrants.LINK_LOCAL, List.of()),
             Map.entry(HostGrants.REGISTRY_LOGINS, List.of()),
+            Map.entry("runtimes", List.of()),
+            Map.entry("steps", List.of()),
             Map.entry("devices", List.of("*")),
             Map.entry(
                     "docker_parameters",
@@ -101,6 +106,16 @@ public record LaunchRules(
 
     /** A rule and the setting that it forbids. */
     record Violation(String rule, String subject) {}
+
+    List<Violation> violations(TaskInfo task, Predicate<String> ownUser, boolean imageUsers) {
+        var found = new ArrayList<Violation>();
+        ProcessAccess.all(task).forEach(process -> found.addAll(violations(process, ownUser, imageUsers)));
+        // A plugin handles the task's values with the agent's rights.
+        var settings = TaskSettings.of(task);
+        settings.runtime().filter(RuntimeStatus::isOfPlugin).ifPresent(name -> require("runtimes", name, found));
+        settings.steps().forEach(step -> require("steps", step.name(), found));
+        return found;
+    }
 
     List<Violation> violations(ProcessAccess process, Predicate<String> ownUser, boolean imageUsers) {
         var found = new ArrayList<Violation>();

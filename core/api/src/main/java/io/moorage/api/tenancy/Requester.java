@@ -213,11 +213,7 @@ public record Requester(
     }
 
     private Optional<String> policyViolation(Role role, LaunchRules rules, TaskInfo task) {
-        return ProcessAccess.all(task)
-                .flatMap(process ->
-                        rules
-                                .violations(process, user -> isRoleUser(role, user), policy.allowsImageUsers(role))
-                                .stream())
+        return rules.violations(task, user -> isRoleUser(role, user), policy.allowsImageUsers(role)).stream()
                 .findFirst()
                 .map(found ->
                         "Launch policy rule '%s' of role '%s' does not allow %s. Remove the setting, or ask an operator to grant it."

@@ -14,6 +14,8 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskSettings;
+import io.moorage.api.TaskStep;
 import io.moorage.api.Value;
 import io.moorage.api.tenancy.HostAccess;
 import io.moorage.api.tenancy.HostGrants;
@@ -155,6 +157,10 @@ class LaunchPolicyTest {
         assertNeeds("privileged", "true", docker("init", "true", true));
         assertNeeds("docker_parameters", "['ulimit']", docker("ulimit", "nofile=9", false));
         assertNeeds("docker_parameters", "['mount']", docker("mount", "src=v,dst=/d,volume-opt=device=/etc", false));
+        var steps = TaskSettings.NONE.withSteps(List.of(new TaskStep("checkout", new TreeMap<>())));
+        assertNeeds("steps", "['checkout']", PLAIN.toBuilder().settings(steps).build());
+        var runtime = TaskSettings.NONE.withRuntime(Optional.of("vm"));
+        assertNeeds("runtimes", "['vm']", PLAIN.toBuilder().settings(runtime).build());
         assertNeeds("host_paths", "['/srv']", mounting("/srv", false));
         assertNeeds("file_uris", "['/srv']", fetching("file:///srv/a.tgz"));
         assertNeeds(

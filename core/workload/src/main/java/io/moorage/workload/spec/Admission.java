@@ -36,8 +36,10 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
                 spec.options().token().isPresent()
                         ? spec.withSubmitter(caller.users().submitter())
                         : spec,
-                violation(caller, spec)
+                // No grant helps with a runtime that is unknown or cannot confine, so that error comes first.
+                caller.violation(role)
                         .or(() -> runtimeViolation(caller, spec, stored))
+                        .or(() -> violation(caller, spec))
                         .or(() -> unknownResource(caller, spec, stored.stream())));
     }
 

@@ -30,7 +30,8 @@ class RuntimeSelectionTest {
             pods    | app | false |
             docker  | app | true  |
             process |     | false |
-            safe    | app | true  |
+            safe    | app | false |
+            safe    | app | true  | rule 'runtimes' of role 'shop' does not allow 'safe'
             pod     | app | false | 'pod': no agent has it. Choose one of docker, pods, process, safe,
             python  |     | false | 'python': no agent has it
             docker  |     | false | it needs an image
