@@ -293,13 +293,13 @@ final class JointChange {
                 podWithToken
                         ? admission.spec().withSubmitter(turn.caller().users().submitter())
                         : admission.spec());
-        DefinitionRules.policy(turn.caller(), admitted).ifPresent(this::refuse);
         admitted.tasks().stream()
                 .flatMap(task ->
                         Admission.runtimeViolation(turn.caller(), task.spec(), stored.map(AppDefinition::spec))
                                 .stream())
                 .findFirst()
                 .ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
+        DefinitionRules.policy(turn.caller(), admitted).ifPresent(this::refuse);
         var role = admitted.roles().role();
         if (stored.filter(old -> old.roles().role().equals(role)).isEmpty()) {
             turn.caller()

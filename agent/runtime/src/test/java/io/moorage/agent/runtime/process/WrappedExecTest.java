@@ -62,6 +62,12 @@ class WrappedExecTest {
                     .startsWith(uid + "\n")
                     .doesNotContain(
                             Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString());
+            if (uid != 0) {
+                // For a task that an agent of 0.5 started, the stored wrapper still has the prefix.
+                var repeated = ExecResult.shell(prefix + " id -un", Optional.empty());
+                assertThat(ExecResult.of(agent.runtime.exec(agent.launched.getFirst(), pid, repeated)))
+                        .isEqualTo(new ExecResult(user + "\n", "", new ExitStatus.Exited(0)));
+            }
             var sleeper = agent.runtime.exec(
                     agent.launched.getFirst(), pid, ExecResult.shell("exec sleep 601", Optional.empty()));
             var command = Await.until("the command runs", () -> sleeping(sleeper.pid()), Optional::isPresent);
