@@ -233,7 +233,8 @@ class LaunchStepsTest {
     @Test
     void shouldShowKillAndResumeAWaitForAVolume() throws IOException {
         // A task that fills a new volume from its image keeps the others waiting until it has started.
-        var volume = "network: host\nimage: %s\nvolumes: {/data: {name: common, size: 16MiB}}\n".formatted(IMAGE);
+        var volume = "network: host\nimage: %s\nvolumes: {/data: {name: common, size: 16MiB, writers: many}}\n"
+                .formatted(IMAGE);
         run("first", volume + "prepare: {greet: {mode: hold}}");
         awaitTask("first", "staging", "Preparing (greet): ");
         for (var id : List.of("killed", "resumed")) {
@@ -269,7 +270,7 @@ class LaunchStepsTest {
         var policy = """
                 {"default": {"unrestricted": true}, "roles": {"red": {}, "blue": {"steps": ["greet"], "runtimes": ["*"]}}}""";
         moor("rules", "apply", "--launch-policy", file("teams.json", policy));
-        var job = "moorage: 1\nkind: job\nid: team\nmem: 32MiB\ncommand: echo $GREETING\nrole: %s\n%s\n";
+        var job = "moorage: 1\nkind: job\nid: team\nmem: 32MiB\ncommand: cat words/text\nrole: %s\n%s\n";
 
         assertThatThrownBy(() -> moor("run", file("team.yaml", job.formatted("red", "prepare: {greet: {}}"))))
                 .hasMessageContaining("rule 'steps' of role 'red' does not allow 'greet'");

@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.extension;
 
 import io.moorage.agent.runtime.FileTree;
 import io.moorage.agent.runtime.HostVolumes;
+import io.moorage.agent.runtime.StepDirectories;
 import io.moorage.agent.runtime.launch.LaunchStep;
 import io.moorage.agent.runtime.launch.StepContext;
 import io.moorage.api.ContainerInfo;
@@ -35,13 +36,13 @@ final class PluginSteps implements LaunchStep {
 
     private final AgentExtensions extensions;
     private final CompletableFuture<?> recovered;
-    private final Path root;
+    private final StepDirectories directories;
 
     /** Takes a future that completes when the extensions have recovered. */
     PluginSteps(AgentExtensions extensions, CompletableFuture<?> recovered) {
         this.extensions = extensions;
         this.recovered = recovered;
-        this.root = extensions.directory().resolve("steps");
+        this.directories = StepDirectories.in(extensions.directory().resolveSibling(""));
     }
 
     @Override
@@ -61,6 +62,7 @@ final class PluginSteps implements LaunchStep {
     public void recover(List<StepContext> known) {
         known.forEach(context -> extensions.stepUsers().put(context, context.config()));
         var kept = known.stream().map(context -> context.id().value() + ".").toList();
+        var root = directories.root();
         var left = Stream.ofNullable(root.toFile().list())
                 .flatMap(Stream::of)
                 .filter(name -> kept.stream().noneMatch(name::startsWith))
@@ -91,7 +93,7 @@ final class PluginSteps implements LaunchStep {
         }
 
         private Path directory(StepContext context) {
-            return all.root.resolve(context.id().value() + "." + index);
+            return all.directories.of(context.id(), index);
         }
 
         @Override
@@ -127,7 +129,7 @@ final class PluginSteps implements LaunchStep {
             open.fields()
                     .forEach(field -> field.defaultValue().ifPresent(value -> values.putIfAbsent(field.name(), value)));
             Files.setPosixFilePermissions(
-                    Files.createDirectories(all.root), PosixFilePermissions.fromString("rwx------"));
+                    Files.createDirectories(all.directories.root()), PosixFilePermissions.fromString("rwx------"));
             return new PreparationStep.Task(
                     context.config(),
                     values,

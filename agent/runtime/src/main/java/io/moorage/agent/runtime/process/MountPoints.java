@@ -2,6 +2,8 @@ package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostVolumes;
+import io.moorage.agent.runtime.StepDirectories;
+import io.moorage.api.TaskSettings;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Mount;
 import io.moorage.api.isolation.Preparation.Isolation;
@@ -61,6 +63,7 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
             targets.add(target);
             if (target.startsWith(sandbox())
                     && !volume.readOnly()
+                    && !(user.isPresent() && isOfOwnStep(source))
                     && isolation.execPrefix().isEmpty()) {
                 link(source, target);
             } else {
@@ -117,6 +120,16 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
         return container.task().models().stream().anyMatch(model -> model.path().equals(volume.containerPath()));
     }
 
+    /** Takes a path without links, because a step may have fetched one that leads out of its directory. */
+    private boolean isOfOwnStep(Path real) throws IOException {
+        for (int index = 0; index < TaskSettings.of(container.task()).steps().size(); index++) {
+            if (real.startsWith(StepDirectories.in(agentDirectory.toRealPath()).of(container.containerId(), index))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private Path sandbox() throws IOException {
         return realSandbox(container);
     }
@@ -133,7 +146,7 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
             create(source, true);
         }
         var real = HostVolumes.existing(source).toRealPath();
-        if (user.isPresent()) {
+        if (user.isPresent() && !isOfOwnStep(real)) {
             // A bind mount would bypass the permissions of the parent directories.
             runAsUser("test -e \"$1\"", real, "access");
         }
