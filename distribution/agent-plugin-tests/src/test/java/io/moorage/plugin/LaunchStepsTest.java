@@ -134,6 +134,31 @@ class LaunchStepsTest {
                                 && task.path("message").asText().contains(message)));
     }
 
+    /** Returns the stdout of all runs of a job. The result of {@link #moor} would include that of earlier commands. */
+    private static String output(String id) throws IOException {
+        var text = new StringBuilder();
+        for (var agent : children(cluster.agentData().resolve("work/slaves"))) {
+            for (var framework : children(agent.resolve("frameworks"))) {
+                for (var task : children(framework.resolve("executors"))) {
+                    if (task.getFileName().toString().startsWith(id + ".")) {
+                        for (var run : children(task.resolve("runs"))) {
+                            var file = run.resolve("stdout");
+                            text.append(Files.exists(file) ? Files.readString(file) : "");
+                        }
+                    }
+                }
+            }
+        }
+        return text.toString();
+    }
+
+    private static List<Path> children(Path directory) {
+        return names(directory)
+                .map(directory::resolve)
+                .filter(path -> !Files.isSymbolicLink(path))
+                .toList();
+    }
+
     private static void awaitNothingLeft() {
         var secrets = UUID.nameUUIDFromBytes(cluster.agentData().toString().getBytes(StandardCharsets.UTF_8));
         cluster.await(
@@ -186,7 +211,7 @@ class LaunchStepsTest {
             waits.put("isolation", "prepare: {greet: {}}\nenv: {HOLD: 'yes'}");
             run(runtime, base + "prepare: {greet: {times: 2}}");
             awaitTask(runtime, "running", "");
-            cluster.await("the task has printed", () -> moor("logs", runtime).contains("hellohello hellohello sesame"));
+            cluster.await("the task has printed", () -> output(runtime).contains("hellohello hellohello sesame"));
             var crashed = new ArrayList<String>();
 
             for (var wait : waits.entrySet()) {
@@ -212,8 +237,8 @@ class LaunchStepsTest {
             // then
             for (var id : crashed) {
                 awaitTask(id, "running", "");
-                cluster.await("the task has printed", () -> moor("logs", id).contains("sesame"));
-                assertThat(moor("logs", id)).containsOnlyOnce("sesame");
+                cluster.await("the task has printed", () -> output(id).contains("sesame"));
+                assertThat(output(id)).containsOnlyOnce("sesame");
                 assertThat(tasks(id)).hasSize(1);
             }
             assertThat(tasks(runtime))
@@ -280,7 +305,7 @@ class LaunchStepsTest {
                     .hasMessageContaining("runtime 'podman' cannot confine the tasks of teams");
         }
         assertThat(moor("run", file("team.yaml", job.formatted("blue", "prepare: {greet: {}}"))))
-                .contains("hello");
+                .contains("team finished: 1 task succeeded");
         moor("rm", "team");
     }
 
