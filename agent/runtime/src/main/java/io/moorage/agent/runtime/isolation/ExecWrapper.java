@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.isolation;
 
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.containerizer.RuntimeFeatures;
 import io.moorage.api.isolation.Launch;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,12 +15,10 @@ public final class ExecWrapper {
 
     /**
      * Returns one isolator's command prefix, whose restrictions the command must get too. A prefix that creates namespaces is left out
-     * for a process task of the agent's own user: the command joins the task's, in which it could not create them again. Another user's
-     * prefix creates a user namespace, which a root agent cannot enter safely, so the command gets namespaces of its own.
+     * for a process task: the command joins the task's, in which it could not create them again.
      */
     public static List<String> of(Launch launch, List<String> commandPrefix) {
-        return launch.config().runtime().equals(RuntimeStatus.PROCESS)
-                        && launch.uid().orElse(0) == 0
+        return RuntimeFeatures.runtimeOf(launch.config().task()).equals(RuntimeStatus.PROCESS)
                         && countTools(commandPrefix) > 0
                 ? List.of()
                 : commandPrefix;
