@@ -3,6 +3,7 @@ package io.moorage.master.taskhistory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,10 +22,15 @@ public final class PeriodicWork implements AutoCloseable {
 
     /** Starts the thread. {@code action} completes the words "Cannot ...". */
     public PeriodicWork(String action, Duration pause, Step step) {
+        this(action, () -> pause, step);
+    }
+
+    /** Asks for the length of each pause. */
+    public PeriodicWork(String action, Supplier<Duration> pause, Step step) {
         thread = Thread.ofPlatform().daemon().name(action.replace(' ', '-')).start(() -> {
             try {
                 while (true) {
-                    Thread.sleep(pause);
+                    Thread.sleep(pause.get());
                     attempt(action, step);
                 }
             } catch (InterruptedException closed) {

@@ -2,9 +2,11 @@ package io.moorage.master.usage.history;
 
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Feature;
+import io.moorage.master.taskhistory.PeriodicWork;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,17 +19,12 @@ public final class UsageHistory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UsageHistory.class);
     private static final long WRITE_OFFSET_MILLIS = 10;
     private static final long COPY_OFFSET_MILLIS = 1_000;
-    private static final long CLOSE_MILLIS = 5_000;
 
     private final InstantSource clock;
     private final UsageStore store;
     private final UsageRecorder recorder;
     private final UnwrittenBlocks unwritten = new UnwrittenBlocks();
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
-
-    private interface Step {
-        void run() throws IOException, InterruptedException;
-    }
+    private final List<PeriodicWork> workers = new CopyOnWriteArrayList<>();
 
     public UsageHistory(Path directory, InstantSource clock) {
         this.clock = clock;
@@ -61,16 +58,11 @@ public final class UsageHistory implements AutoCloseable {
     @Override
     public void close() {
         recorder.ended();
-        threads.forEach(Thread::interrupt);
+        workers.forEach(PeriodicWork::close);
         try {
-            for (var thread : threads) {
-                thread.join(CLOSE_MILLIS);
-            }
             flush();
         } catch (IOException e) {
             LOG.warn("Cannot write the last seconds of the usage history.", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -81,25 +73,12 @@ public final class UsageHistory implements AutoCloseable {
         unwritten.writeTo(store, clock.millis());
     }
 
-    /** Runs the step shortly after the end of each interval, and logs the first of consecutive failures. */
-    private void repeat(String action, long offsetMillis, Step step) {
-        threads.add(Thread.ofPlatform().daemon().name("usage-" + action).start(() -> {
-            boolean failing = false;
-            while (true) {
-                try {
-                    long shifted = clock.millis() - offsetMillis;
-                    Thread.sleep(Resolution.TEN_SECONDS.end(shifted) - shifted);
-                    step.run();
-                    failing = false;
-                } catch (IOException | RuntimeException e) {
-                    if (!failing) {
-                        LOG.warn("Cannot {} the usage history. Check the master's disk.", action, e);
-                    }
-                    failing = true;
-                } catch (InterruptedException closed) {
-                    return;
-                }
-            }
-        }));
+    /** Runs the step shortly after the end of each interval. */
+    private void repeat(String action, long offsetMillis, PeriodicWork.Step step) {
+        workers.add(new PeriodicWork(action + " the usage history", () -> untilEnd(clock.millis() - offsetMillis), step));
+    }
+
+    private static Duration untilEnd(long time) {
+        return Duration.ofMillis(Resolution.TEN_SECONDS.end(time) - time);
     }
 }
