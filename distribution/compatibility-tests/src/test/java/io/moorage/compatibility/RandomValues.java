@@ -2,6 +2,7 @@ package io.moorage.compatibility;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.moorage.api.Blob;
+import io.moorage.batch.slot.Slot;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
@@ -36,10 +37,17 @@ final class RandomValues {
             "0123456789abcdef".repeat(2),
             "0123456789abcdef".repeat(4));
 
-    private final Random random = new Random(1);
+    private final Random random;
+    private final List<Integer> numbers;
     private final List<String> texts;
 
     RandomValues(String... moreTexts) {
+        this(1, List.of(1, 1, 2, 3, 9, 100, 200), moreTexts);
+    }
+
+    RandomValues(long seed, List<Integer> numbers, String... moreTexts) {
+        random = new Random(seed);
+        this.numbers = numbers;
         texts = Stream.concat(TEXTS.stream(), Stream.of(moreTexts)).toList();
     }
 
@@ -97,7 +105,7 @@ final class RandomValues {
     }
 
     private Object scalar(Class<?> type) {
-        int number = pick(List.of(1, 1, 2, 3, 9, 100, 200));
+        int number = pick(numbers);
         return switch (type.getSimpleName()) {
             case "String" -> pick(texts);
             case "boolean", "Boolean" -> random.nextBoolean();
@@ -110,6 +118,11 @@ final class RandomValues {
             case "Duration" -> Duration.ofMillis(number * 1500L);
             case "Instant" -> Instant.parse("2026-01-01T00:00:00.125Z").plusSeconds(number);
             case "JsonNode", "ObjectNode" -> Trees.JSON.createObjectNode().put(pick(texts), number);
+            case "Slot" -> {
+                var slot = new Slot();
+                slot.queue().add(number);
+                yield slot;
+            }
             case "Path" -> Path.of("/data/" + number);
             case "byte[]" -> new byte[] {0, (byte) number};
             case "Blob" -> Blob.of(new byte[] {0, (byte) number});

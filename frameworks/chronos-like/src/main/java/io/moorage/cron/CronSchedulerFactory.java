@@ -12,6 +12,7 @@ import io.moorage.api.scheduler.Start;
 import io.moorage.api.settings.Configurable;
 import io.moorage.api.settings.Setting;
 import io.moorage.api.settings.Settings;
+import io.moorage.cron.engine.StateLoader;
 import io.moorage.cron.http.Api;
 import io.moorage.workload.TurnScheduler;
 import java.time.Duration;
@@ -67,5 +68,10 @@ public final class CronSchedulerFactory implements SchedulerFactory, Configurabl
     @Override
     public Scheduler create(Start start) {
         return new CronScheduler(start, describe().framework(), Duration.ofMillis(retryMillis), rerunPreempted);
+    }
+
+    @Override
+    public void warmUp(Start start) {
+        StateLoader.warmUp();
     }
 }

@@ -22,6 +22,7 @@ import io.moorage.api.settings.Setting;
 import io.moorage.api.settings.Settings;
 import io.moorage.service.engine.ServiceDefaults;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.stored.StateCodec;
 import io.moorage.service.http.Api;
 import io.moorage.service.http.DefaultNetwork;
 import io.moorage.service.http.PodKind;
@@ -88,6 +89,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
 
     @Override
     public void warmUp(Start start) {
+        StateCodec.warmUp();
         var app = Blob.utf8("{\"cmd\": \"true\", \"env\": {\"NAME\": \"value\"}}");
         var request = new Request("PUT", "/v2/apps/warm-up", Map.of(), Map.of("content-type", "application/json"), app);
         var scheduler = create(start);

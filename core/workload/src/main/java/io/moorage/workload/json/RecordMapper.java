@@ -47,24 +47,29 @@ public final class RecordMapper {
     /** Builds the mapper on first use, so that empty tables add nothing to a scheduler's start. */
     private JsonMapper mapper() {
         if (mapper == null) {
-            LookupCache<Object, JavaType> types = new LRUMap<>(16, TypeFactory.DEFAULT_MAX_CACHE_SIZE);
-            var builder = JsonMapper.builder()
-                    .typeFactory(TypeFactory.defaultInstance().withCache(types))
-                    .annotationIntrospector(new IdsAsStrings())
-                    .addModules(new Jdk8Module(), new JavaTimeModule())
-                    .enable(MapperFeature.REQUIRE_SETTERS_FOR_GETTERS)
-                    .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-                    .disable(
-                            SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
-                            SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-            for (var type : List.of(List.class, Set.class, Map.class, SortedMap.class)) {
-                builder.withConfigOverride(
-                        type, override -> override.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)));
-            }
-            mapper = builder.build();
+            mapper = builder().build();
         }
         return mapper;
+    }
+
+    /** Returns the settings of this mapper, for a format that differs in some of them. */
+    public static JsonMapper.Builder builder() {
+        LookupCache<Object, JavaType> types = new LRUMap<>(16, TypeFactory.DEFAULT_MAX_CACHE_SIZE);
+        var builder = JsonMapper.builder()
+                .typeFactory(TypeFactory.defaultInstance().withCache(types))
+                .annotationIntrospector(new IdsAsStrings())
+                .addModules(new Jdk8Module(), new JavaTimeModule())
+                .enable(MapperFeature.REQUIRE_SETTERS_FOR_GETTERS)
+                .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                .disable(
+                        SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+                        SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        for (var type : List.of(List.class, Set.class, Map.class, SortedMap.class)) {
+            builder.withConfigOverride(
+                    type, override -> override.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)));
+        }
+        return builder;
     }
 
     private static final class IdsAsStrings extends JacksonAnnotationIntrospector {

@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.moorage.cron.model.Trigger.Scheduled;
 import io.moorage.cron.schedule.Schedule;
 import io.moorage.cron.schedule.ScheduleReader;
@@ -7,7 +8,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** The slots from {@code next} to {@code until} that have yet to run. It has its own schedule, so edits do not affect it. */
-public record Backfill(String scheduleText, String zone, Instant next, Instant until, Instant createdAt) {
+public record Backfill(
+        @JsonProperty("schedule") String scheduleText, String zone, Instant next, Instant until, Instant createdAt) {
     /** The limit for one request. Counting stops above it. */
     static final int SLOTS_MAX = 10_000;
 

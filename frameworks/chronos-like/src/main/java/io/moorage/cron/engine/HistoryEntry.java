@@ -1,8 +1,10 @@
 package io.moorage.cron.engine;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.moorage.api.AgentId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskId;
+import io.moorage.framework.state.Always;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -12,7 +14,7 @@ public sealed interface HistoryEntry {
     record Ended(
             TaskId taskId,
             Instant due,
-            int attempt,
+            @Always int attempt,
             AgentId agentId,
             String host,
             Optional<Instant> startedAt,
@@ -67,7 +69,11 @@ public sealed interface HistoryEntry {
      * @param last the time up to which all were missed
      * @param count at least so many; counting has a bound
      */
-    record Missed(Instant first, Instant last, long count, Reason reason) implements HistoryEntry {}
+    record Missed(
+            Instant first,
+            Instant last,
+            @Always long count,
+            @JsonProperty("missed") Reason reason) implements HistoryEntry {}
 
     /** Why nothing was launched. */
     enum Reason {

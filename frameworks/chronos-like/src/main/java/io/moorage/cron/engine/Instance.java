@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
 import io.moorage.cron.model.BatchWork;
@@ -23,7 +24,7 @@ import java.util.zip.CRC32;
  */
 public record Instance(
         TaskId taskId,
-        Run run,
+        @JsonUnwrapped Run run,
         AgentId agentId,
         String host,
         Map<String, String> location,

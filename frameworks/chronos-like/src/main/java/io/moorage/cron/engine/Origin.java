@@ -1,5 +1,7 @@
 package io.moorage.cron.engine;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.moorage.cron.model.JobName;
 import java.time.Instant;
 import java.util.HashMap;
@@ -27,6 +29,16 @@ public record Origin(Optional<Instant> rootTime, Optional<JobName> backfill, Map
                         .sorted(Map.Entry.<JobName, String>comparingByValue().reversed())
                         .limit(FORKS_MAX)
                         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Most stored runs have no origin, and share one record. */
+    @JsonCreator
+    static Origin read(
+            @JsonProperty("rootTime") Optional<Instant> rootTime,
+            @JsonProperty("backfill") Optional<JobName> backfill,
+            @JsonProperty("forks") Map<JobName, String> forks) {
+        var origin = new Origin(rootTime, backfill, forks);
+        return origin.equals(NONE) ? NONE : origin;
     }
 
     static Origin ofBackfill(JobName job) {

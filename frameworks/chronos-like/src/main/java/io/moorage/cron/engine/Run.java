@@ -1,8 +1,10 @@
 package io.moorage.cron.engine;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.moorage.api.TaskId;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.RunInput;
+import io.moorage.framework.state.Always;
 import io.moorage.workload.Turn;
 import java.time.Instant;
 import java.util.Comparator;
@@ -25,9 +27,9 @@ public record Run(
         Instant due,
         boolean slot,
         String mark,
-        int attempt,
-        RunInput input,
-        Origin origin,
+        @Always int attempt,
+        @JsonUnwrapped RunInput input,
+        @JsonUnwrapped Origin origin,
         Instant notBefore,
         int evictions) {
     /** Those that waited longest first, and those of one {@link Waves.Wave} together. */

@@ -34,6 +34,10 @@ public final class StateLoader {
                 new StoredTime(StateKey.WEBHOOK.prefix(), "/notBefore", json -> WebhookOutbox.RETRY_MAX));
     }
 
+    public static void warmUp() {
+        StateCodec.warmUp();
+    }
+
     public static CronState load(SortedMap<String, Blob> stored, Instant now) {
         var state = new CronState();
         var entries = new HashMap<JobName, NavigableMap<Long, HistoryEntry>>();

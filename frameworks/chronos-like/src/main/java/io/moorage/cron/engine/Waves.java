@@ -1,6 +1,8 @@
 package io.moorage.cron.engine;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.moorage.cron.model.JobName;
+import io.moorage.framework.state.Required;
 import io.moorage.workload.Turn;
 import io.moorage.workload.state.StateWriter;
 import java.time.Instant;
@@ -28,7 +30,11 @@ final class Waves {
      * @param mark of all its runs, and of no other's of that time
      * @param jobs whose runs wait; changes
      */
-    record Wave(Instant due, String mark, Instant decidedAt, Set<JobName> jobs) {
+    record Wave(
+            Instant due,
+            String mark,
+            Instant decidedAt,
+            @Required @JsonDeserialize(as = LinkedHashSet.class) Set<JobName> jobs) {
         Run run(JobName job) {
             return Run.ofSlot(job, due, mark, decidedAt);
         }

@@ -1,10 +1,11 @@
 package io.moorage.cron.model;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.moorage.framework.model.Result;
 import java.util.regex.Pattern;
 
 /** The name of a job, with the characters that Chronos 2 or Chronos 3 allows. */
-public record JobName(String value) implements Comparable<JobName> {
+public record JobName(@JsonValue String value) implements Comparable<JobName> {
     /** Task ids carry the name and more. */
     public static final int LENGTH_MAX = 160;
 

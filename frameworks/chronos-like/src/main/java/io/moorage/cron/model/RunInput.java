@@ -1,5 +1,8 @@
 package io.moorage.cron.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -10,7 +13,11 @@ import java.util.regex.Pattern;
  * @param arguments appended to the command
  * @param parameters environment variables, which override those of the job
  */
-public record RunInput(String arguments, Map<String, String> parameters) {
+public record RunInput(
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        String arguments,
+
+        Map<String, String> parameters) {
     public static final RunInput NONE = new RunInput("", Map.of());
     public static final int LENGTH_MAX = 8 * 1024;
     public static final int PARAMETERS_MAX = 100;

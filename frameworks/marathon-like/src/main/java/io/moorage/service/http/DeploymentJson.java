@@ -2,7 +2,6 @@ package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.CheckStatus;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.Deployment;
@@ -57,14 +56,13 @@ public final class DeploymentJson {
                         .put("name", check.get().name())
                         .put("taskId", instance.taskId().value())
                         .put("ready", instance.serving().ready());
-                var body = instance.serving().lastBody().orElse(new CheckStatus.Body("", ""));
-                instance.serving()
-                        .lastStatus()
+                var serving = instance.serving();
+                serving.lastStatus()
                         .filter(status -> check.get().preserveLastResponse())
                         .ifPresent(status -> result.putObject("lastResponse")
                                 .put("status", status)
-                                .put("contentType", body.contentType())
-                                .put("body", body.text()));
+                                .put("contentType", serving.lastContentType().orElse(""))
+                                .put("body", serving.lastBody().orElse("")));
             }
         }
     }

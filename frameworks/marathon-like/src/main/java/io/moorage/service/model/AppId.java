@@ -1,5 +1,6 @@
 package io.moorage.service.model;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.Set;
  *
  * @param value begins with a slash, ends without one
  */
-public record AppId(String value) implements Comparable<AppId> {
+public record AppId(@JsonValue String value) implements Comparable<AppId> {
     /** The task id is the path and at most 60 characters more, and has at most 255 in all. */
     public static final int LENGTH_MAX = 180;
 

@@ -1,5 +1,6 @@
 package io.moorage.service.model;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.SortedMap;
  *
  * @param value as of an {@link AppId}, or a single slash for the group of all apps
  */
-public record GroupPath(String value) {
+public record GroupPath(@JsonValue String value) {
     public static final GroupPath ROOT = new GroupPath("/");
 
     /** The group of that path below this one, or anywhere if it begins with a slash; empty if it is not legal. */

@@ -1,5 +1,8 @@
 package io.moorage.service.engine.stored;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.moorage.framework.state.Always;
+import io.moorage.framework.state.Required;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +21,12 @@ import java.util.stream.Stream;
  */
 public record AppHistory(
         Optional<LaunchDelay> delay,
-        List<Exit> exits,
+        @Required List<Exit> exits,
         List<Outcome> outcomes,
         Optional<Finished> finished,
         Optional<Asleep> asleep,
         Optional<Instant> provenCanaries,
-        ImageDigests digests) {
+        @JsonUnwrapped ImageDigests digests) {
     /** The number of versions of an app that are kept. */
     public static final int VERSIONS_MAX = 50;
 
@@ -45,7 +48,7 @@ public record AppHistory(
     public record Outcome(Instant version, Optional<String> failure, boolean brief) {}
 
     /** The number of a version's instances that exited with code 0. */
-    public record Finished(Instant version, int count) {}
+    public record Finished(Instant version, @Always int count) {}
 
     /**
      * The sleep of a version.
@@ -53,7 +56,8 @@ public record AppHistory(
      * @param proven whether its deployment may complete meanwhile
      * @param worked whether its instances had worked long enough for the version to count as healthy
      */
-    public record Asleep(Instant version, Instant since, boolean proven, boolean worked) {}
+    public record Asleep(
+            Instant version, Instant since, @Always boolean proven, boolean worked) {}
 
     public AppHistory {
         exits = List.copyOf(exits);

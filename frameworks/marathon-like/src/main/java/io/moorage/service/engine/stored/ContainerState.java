@@ -4,6 +4,7 @@ import io.moorage.api.ContainerStatus;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.framework.state.Required;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ public record ContainerState(
         TaskId taskId,
         String name,
         TaskState state,
-        boolean checked,
+        @Required boolean checked,
         Optional<Boolean> healthy,
         Instant since,
         Optional<ContainerStatus.Restarts> restarts) {

@@ -1,5 +1,11 @@
 package io.moorage.service.engine.stored;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.moorage.framework.state.Always;
+import io.moorage.framework.state.Required;
 import io.moorage.service.model.AppId;
 import java.time.Instant;
 import java.util.List;
@@ -19,11 +25,11 @@ import java.util.stream.Collectors;
 public record Deployment(
         String id,
         Instant version,
-        List<Step> steps,
-        int stage,
-        boolean paused,
+        @Required List<Step> steps,
+        @Always int stage,
+        @Always boolean paused,
         Optional<String> failure,
-        boolean rollback) {
+        @Always boolean rollback) {
     public Deployment {
         steps = List.copyOf(steps);
     }
@@ -38,6 +44,7 @@ public record Deployment(
 
     /** Whether a step compares the 5xx responses of the new version with those of the previous one. */
     public enum Comparison {
+        @JsonEnumDefaultValue
         NONE,
         IF_TRAFFIC,
 
@@ -52,13 +59,13 @@ public record Deployment(
      * @param canary whether only canaries may start, because the step has not been promoted
      */
     public record Step(
-            AppId appId,
+            @JsonProperty("app") AppId appId,
             Action action,
-            boolean pod,
-            int stage,
+            @Always boolean pod,
+            @Always int stage,
             Optional<Instant> from,
-            boolean canary,
-            Comparison comparison) {
+            @Always boolean canary,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Comparison comparison) {
         public String actionName() {
             return pod ? action.name().replace("Application", "Pod") : action.name();
         }

@@ -1,6 +1,7 @@
 package io.moorage.service.engine.stored;
 
 import io.moorage.api.Role;
+import io.moorage.framework.state.Required;
 import io.moorage.service.model.GroupPath;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +13,11 @@ import java.util.Optional;
  * @param owner a role of the tenant that created the group, or empty if the caller was not confined
  */
 public record Group(
-        GroupPath path, List<String> dependencies, boolean enforceRole, Optional<Role> owner, Instant version) {
+        @Required GroupPath path,
+        @Required List<String> dependencies,
+        @Required boolean enforceRole,
+        Optional<Role> owner,
+        Instant version) {
     public Group {
         dependencies = List.copyOf(dependencies);
     }

@@ -1,8 +1,6 @@
 package io.moorage.service.engine.stored;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.workload.state.StoredJson;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The digests to which the tags of an app's images were resolved, for each configuration. */
-public record ImageDigests(List<Entry> entries) {
+public record ImageDigests(@JsonProperty("imageDigests") List<Entry> entries) {
     public static final ImageDigests NONE = new ImageDigests(List.of());
 
     /** The digest of one image. */
@@ -50,24 +48,6 @@ public record ImageDigests(List<Entry> entries) {
     public ImageDigests only(Set<Instant> configVersions) {
         return new ImageDigests(entries.stream()
                 .filter(entry -> configVersions.contains(entry.configVersion))
-                .toList());
-    }
-
-    void write(ObjectNode history) {
-        for (var entry : entries) {
-            var json = history.withArrayProperty("imageDigests").addObject();
-            StoredJson.time(json, "configVersion", entry.configVersion);
-            json.put("image", entry.image).put("digest", entry.digest);
-        }
-    }
-
-    static ImageDigests read(JsonNode history) {
-        return new ImageDigests(history.path("imageDigests")
-                .valueStream()
-                .map(json -> new Entry(
-                        StoredJson.time(json, "configVersion"),
-                        StoredJson.text(json, "image"),
-                        StoredJson.text(json, "digest")))
                 .toList());
     }
 }

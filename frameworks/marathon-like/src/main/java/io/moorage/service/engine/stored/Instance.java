@@ -1,10 +1,12 @@
 package io.moorage.service.engine.stored;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.moorage.api.AgentId;
 import io.moorage.api.CutOffStop;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.framework.state.Required;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.LaunchedTask;
@@ -33,15 +35,15 @@ public record Instance(
         AppId appId,
         Instant version,
         Instant configVersion,
-        Place place,
-        boolean checked,
+        @JsonUnwrapped Place place,
+        @Required boolean checked,
         Instant stagedAt,
         Optional<Instant> startedAt,
         Condition condition,
         Optional<Boolean> healthy,
         Optional<Instant> unreachableSince,
-        InstanceDetails details,
-        Serving serving)
+        @JsonUnwrapped InstanceDetails details,
+        @JsonUnwrapped Serving serving)
         implements LaunchedTask {
 
     /** The key of {@link #index} among the attributes of its place. */
@@ -59,7 +61,11 @@ public record Instance(
 
     /** Where it runs. */
     public record Place(
-            AgentId agentId, String host, String ip, List<Integer> ports, SortedMap<String, String> attributes) {
+            AgentId agentId,
+            String host,
+            String ip,
+            @Required List<Integer> ports,
+            @Required SortedMap<String, String> attributes) {
         public Place {
             ports = List.copyOf(ports);
             attributes = attributes.isEmpty()

@@ -1,17 +1,12 @@
 package io.moorage.service.engine.stored;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.CheckStatus;
-import io.moorage.api.ContainerStatus;
 import io.moorage.api.HealthResult;
-import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.service.model.AppDefinition;
-import io.moorage.service.model.HealthResultJson;
 import io.moorage.workload.json.JsonText;
-import io.moorage.workload.state.StoredJson;
 import io.moorage.workload.volume.VolumeBinding;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,8 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +30,7 @@ import java.util.stream.Stream;
  */
 public record InstanceDetails(
         List<ContainerState> containers,
-        Optional<JsonNode> checkResult,
+        Optional<ObjectNode> checkResult,
         Optional<String> bindingId,
         List<HealthResult> healthResults,
         boolean stale,
@@ -163,71 +156,5 @@ public record InstanceDetails(
                         || containers.stream().noneMatch(ContainerState::checked)
                 ? Optional.empty()
                 : Optional.of(true);
-    }
-
-    void write(ObjectNode instance) {
-        healthResults.forEach(result -> HealthResultJson.write(
-                instance.withArrayProperty("healthResults").addObject(), result));
-        if (stale) {
-            instance.put("stale", true);
-        }
-        failedAt.ifPresent(at -> StoredJson.time(instance, "failedAt", at));
-        if (toleratedFailures > 0) {
-            instance.put("toleratedFailures", toleratedFailures);
-        }
-        new TreeMap<>(keptDirectories)
-                .forEach((volume, path) ->
-                        instance.withObjectProperty("keptDirectories").put(volume, path));
-        bindingId.ifPresent(id -> instance.put("bindingId", id));
-        checkResult.ifPresent(result -> instance.set("checkResult", result));
-        for (var container : containers) {
-            var json = instance.withArrayProperty("containers")
-                    .addObject()
-                    .put("taskId", container.taskId().value())
-                    .put("name", container.name())
-                    .put("state", container.state().name())
-                    .put("checked", container.checked());
-            container.healthy().ifPresent(healthy -> json.put("healthy", healthy));
-            StoredJson.time(json, "since", container.since());
-            container
-                    .restarts()
-                    .ifPresent(restarts -> json.putObject("restarts")
-                            .put("count", restarts.count())
-                            .put("waiting", restarts.waiting())
-                            .put("cause", restarts.cause()));
-        }
-    }
-
-    static InstanceDetails read(JsonNode instance) {
-        var details = new InstanceDetails(
-                instance.path("containers")
-                        .valueStream()
-                        .map(json -> new ContainerState(
-                                new TaskId(StoredJson.text(json, "taskId")),
-                                StoredJson.text(json, "name"),
-                                TaskState.valueOf(StoredJson.text(json, "state")),
-                                json.get("checked").booleanValue(),
-                                Optional.ofNullable(json.get("healthy")).map(JsonNode::booleanValue),
-                                StoredJson.time(json, "since"),
-                                json.optional("restarts")
-                                        .map(restarts -> new ContainerStatus.Restarts(
-                                                restarts.path("count").intValue(),
-                                                restarts.path("waiting").booleanValue(),
-                                                restarts.path("cause").asText()))))
-                        .toList(),
-                Optional.ofNullable(instance.get("checkResult")),
-                Optional.ofNullable(instance.get("bindingId")).map(JsonNode::asText),
-                instance.path("healthResults")
-                        .valueStream()
-                        .map(HealthResultJson::read)
-                        .toList(),
-                instance.path("stale").booleanValue(),
-                StoredJson.optionalTime(instance, "failedAt"),
-                instance.path("toleratedFailures").intValue(),
-                instance.path("keptDirectories")
-                        .propertyStream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey, entry -> entry.getValue().asText())));
-        return details.equals(NONE) ? NONE : details;
     }
 }

@@ -1,7 +1,9 @@
 package io.moorage.service.engine.stored;
 
+import io.moorage.framework.state.Required;
 import io.moorage.service.model.AppDefinition.BackoffSeconds;
 import io.moorage.workload.launch.Backoff;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -10,7 +12,10 @@ import java.util.Optional;
  *
  * @param configVersion another one starts without delay
  */
-public record LaunchDelay(Instant configVersion, Backoff backoff) {
+public record LaunchDelay(Instant configVersion, @Required long millis, Instant notBefore, @Required int failures) {
+    private LaunchDelay(Instant configVersion, Backoff backoff) {
+        this(configVersion, backoff.delay().toMillis(), backoff.notBefore(), backoff.failures());
+    }
 
     public static LaunchDelay afterFailure(
             Optional<LaunchDelay> before, BackoffSeconds policy, Instant configVersion, Instant now) {
@@ -20,14 +25,14 @@ public record LaunchDelay(Instant configVersion, Backoff backoff) {
     }
 
     public LaunchDelay afterLaunch(Instant now) {
-        return new LaunchDelay(configVersion, backoff.afterLaunch(now));
+        return new LaunchDelay(configVersion, backoff().afterLaunch(now));
     }
 
     public boolean forgotten(BackoffSeconds policy, Instant now) {
-        return backoff.forgotten(policy.toPolicy(), now);
+        return backoff().forgotten(policy.toPolicy(), now);
     }
 
-    public Instant notBefore() {
-        return backoff.notBefore();
+    public Backoff backoff() {
+        return new Backoff(Duration.ofMillis(millis), notBefore, failures);
     }
 }

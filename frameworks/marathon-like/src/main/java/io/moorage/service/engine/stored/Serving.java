@@ -1,11 +1,9 @@
 package io.moorage.service.engine.stored;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.CheckStatus;
+import io.moorage.framework.state.Required;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.ReadinessCheck;
-import io.moorage.workload.state.StoredJson;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,10 +26,11 @@ public record Serving(
         List<Integer> awaitedStatuses,
         List<Integer> continuousStatuses,
         Optional<Integer> lastStatus,
-        Optional<CheckStatus.Body> lastBody,
+        Optional<String> lastContentType,
+        Optional<String> lastBody,
         Optional<Instant> workingSince,
         int shutdownDelaySeconds,
-        boolean stopping,
+        @Required boolean stopping,
         Optional<Instant> killAt,
         Optional<Instant> warmingSince,
         boolean scaledDown) {
@@ -49,6 +48,7 @@ public record Serving(
                         .filter(ReadinessCheck::continuous)
                         .map(ReadinessCheck::readyStatuses)
                         .orElse(List.of()),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -81,7 +81,8 @@ public record Serving(
                 status.filter(passing::contains).isPresent() ? List.of() : passing,
                 continuousStatuses,
                 status,
-                body,
+                body.map(CheckStatus.Body::contentType),
+                body.map(CheckStatus.Body::text),
                 workingSince,
                 shutdownDelaySeconds,
                 stopping,
@@ -95,6 +96,7 @@ public record Serving(
                 awaitedStatuses,
                 continuousStatuses,
                 lastStatus,
+                lastContentType,
                 lastBody,
                 Optional.of(since),
                 shutdownDelaySeconds,
@@ -109,6 +111,7 @@ public record Serving(
                 awaitedStatuses,
                 continuousStatuses,
                 lastStatus,
+                lastContentType,
                 lastBody,
                 workingSince,
                 shutdownDelaySeconds,
@@ -123,6 +126,7 @@ public record Serving(
                 awaitedStatuses,
                 continuousStatuses,
                 lastStatus,
+                lastContentType,
                 lastBody,
                 workingSince,
                 shutdownDelaySeconds,
@@ -138,6 +142,7 @@ public record Serving(
                 awaitedStatuses,
                 continuousStatuses,
                 lastStatus,
+                lastContentType,
                 lastBody,
                 workingSince,
                 shutdownDelaySeconds,
@@ -145,47 +150,5 @@ public record Serving(
                 killAt.filter(any -> down),
                 warmingSince,
                 down);
-    }
-
-    void write(ObjectNode json) {
-        json.put("stopping", stopping);
-        awaitedStatuses.forEach(
-                status -> json.withArrayProperty("awaitedStatuses").add(status));
-        continuousStatuses.forEach(
-                status -> json.withArrayProperty("continuousStatuses").add(status));
-        lastStatus.ifPresent(status -> json.put("lastStatus", status));
-        lastBody.ifPresent(
-                body -> json.put("lastContentType", body.contentType()).put("lastBody", body.text()));
-        workingSince.ifPresent(at -> StoredJson.time(json, "workingSince", at));
-        warmingSince.ifPresent(at -> StoredJson.time(json, "warmingSince", at));
-        killAt.ifPresent(at -> StoredJson.time(json, "killAt", at));
-        if (scaledDown) {
-            json.put("scaledDown", true);
-        }
-        if (shutdownDelaySeconds != 0) {
-            json.put("shutdownDelaySeconds", shutdownDelaySeconds);
-        }
-    }
-
-    static Serving read(JsonNode json) {
-        return new Serving(
-                json.path("awaitedStatuses")
-                        .valueStream()
-                        .map(JsonNode::intValue)
-                        .toList(),
-                json.path("continuousStatuses")
-                        .valueStream()
-                        .map(JsonNode::intValue)
-                        .toList(),
-                json.optional("lastStatus").map(JsonNode::intValue),
-                json.optional("lastBody")
-                        .map(text -> new CheckStatus.Body(
-                                json.path("lastContentType").asText(), text.asText())),
-                StoredJson.optionalTime(json, "workingSince"),
-                json.path("shutdownDelaySeconds").intValue(),
-                json.get("stopping").booleanValue(),
-                StoredJson.optionalTime(json, "killAt"),
-                StoredJson.optionalTime(json, "warmingSince"),
-                json.path("scaledDown").booleanValue());
     }
 }
