@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param awaitedStatuses the responses that pass the readiness check; empty while it is ready, or without a check
  * @param continuousStatuses the responses that keep the instance ready; empty if passing once is enough
  * @param lastStatus the latest response to the readiness check
- * @param lastBody the body of that response, with {@code preserveLastResponse}
+ * @param lastBody the body of that response, with {@code preserveLastResponse}; present together with its content type
  * @param workingSince when the instance last began to work
  * @param stopping whether the instance has left discovery in order to be killed; undone only if it was scaled down
  * @param killAt the earliest time of the kill, until the kill is sent

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
-import io.moorage.workload.json.JsonText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +28,7 @@ class InstanceDetailsTest {
     }
 
     private static Optional<Boolean> health(ContainerState... containers) {
-        var stored = JsonText.object();
-        new InstanceDetails(
+        return new InstanceDetails(
                         List.of(containers),
                         Optional.empty(),
                         Optional.empty(),
@@ -39,7 +37,6 @@ class InstanceDetailsTest {
                         Optional.empty(),
                         0,
                         Map.of())
-                .write(stored);
-        return InstanceDetails.read(stored).healthy();
+                .healthy();
     }
 }
