@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param settings replace the volume's settings if present; the defaults do not replace those of another workload's task
  * @param placement what the master must respect when it chooses another agent for the volume
  * @param binding set by the master; a scheduler's value is ignored
- * @param writer the definition that mounts it, for the rule of {@link VolumeWriters}. Since 0.6.
+ * @param writer the definition that mounts it, for the rule of {@link io.moorage.api.volume.VolumeWriters}. Since 0.6.
  */
 @Experimental
 public record VolumeMount(

@@ -1,6 +1,6 @@
 package io.moorage.endpoints;
 
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import io.vertx.core.Handler;

@@ -3,7 +3,7 @@ package io.moorage.endpoints;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.NativeLong;
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

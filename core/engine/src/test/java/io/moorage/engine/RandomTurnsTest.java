@@ -3,7 +3,6 @@ package io.moorage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
@@ -17,6 +16,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.api.mesh.MeshPeer;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.tenancy.LaunchPolicy;

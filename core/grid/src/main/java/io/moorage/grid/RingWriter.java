@@ -1,6 +1,6 @@
 package io.moorage.grid;
 
-import io.moorage.api.BackoffPolicy;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.engine.turn.Released;
 import io.moorage.grid.GridPort.Appended;
 import io.moorage.grid.RingEntry.EncodedTurn;

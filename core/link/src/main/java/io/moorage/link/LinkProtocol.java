@@ -1,6 +1,6 @@
 package io.moorage.link;
 
-import io.moorage.api.BackoffPolicy;
+import io.moorage.api.retry.BackoffPolicy;
 import java.time.Duration;
 
 /** The protocol's version and its bounds. */

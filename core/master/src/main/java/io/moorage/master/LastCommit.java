@@ -1,8 +1,8 @@
 package io.moorage.master;
 
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.Epoch;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.engine.registry.CommittedImage;
 import io.moorage.registry.LogEnd;
 import java.io.IOException;

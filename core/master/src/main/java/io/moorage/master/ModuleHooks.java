@@ -1,8 +1,8 @@
 package io.moorage.master;
 
-import io.moorage.api.DataLoss;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.secrets.ValueCheck;
 import io.moorage.master.settings.SettingsFeature;

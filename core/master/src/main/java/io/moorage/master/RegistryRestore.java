@@ -1,7 +1,7 @@
 package io.moorage.master;
 
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.codec.DiskFiles;
 import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.RestoreHold;

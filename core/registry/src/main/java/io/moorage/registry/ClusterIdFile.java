@@ -1,7 +1,7 @@
 package io.moorage.registry;
 
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
+import io.moorage.api.cluster.ClusterLineage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.moorage.simulation;
 
 import io.moorage.api.Filters;
 import io.moorage.api.VolumeMount;
-import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -10,6 +9,7 @@ import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.volume.VolumeUse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

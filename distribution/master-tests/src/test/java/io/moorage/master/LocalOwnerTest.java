@@ -2,7 +2,7 @@ package io.moorage.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import io.moorage.hosting.link.ToHost;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.server.HttpConfig;

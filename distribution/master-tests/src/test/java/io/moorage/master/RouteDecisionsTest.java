@@ -3,8 +3,8 @@ package io.moorage.master;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.RelayMark;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.cluster.RelayMark;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
 import io.vertx.core.json.JsonObject;

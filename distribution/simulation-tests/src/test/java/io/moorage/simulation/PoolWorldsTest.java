@@ -3,9 +3,9 @@ package io.moorage.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.turn.BackupCommands;

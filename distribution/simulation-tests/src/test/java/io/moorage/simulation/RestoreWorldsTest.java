@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.engine.command.Command;

@@ -2,13 +2,13 @@ package io.moorage.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FrameworkInfo;
-import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.volume.VolumeUse;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.EarlierGangs;
 import io.moorage.batch.engine.JobCapacity;

@@ -1,9 +1,8 @@
 package io.moorage.cron;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkInfo;
-import io.moorage.api.VolumeUse;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
@@ -12,6 +11,7 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import io.moorage.api.tenancy.UrlPattern;
+import io.moorage.api.volume.VolumeUse;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.EarlySlots;
 import io.moorage.cron.engine.StateLoader;

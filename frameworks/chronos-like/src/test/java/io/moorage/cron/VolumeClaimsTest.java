@@ -3,8 +3,8 @@ package io.moorage.cron;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
-import io.moorage.api.VolumeClaim;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.volume.VolumeClaim;
 import io.moorage.workload.http.Answer;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

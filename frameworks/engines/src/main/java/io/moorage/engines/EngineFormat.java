@@ -3,7 +3,7 @@ package io.moorage.engines;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
-import io.moorage.api.VolumeClaim;
+import io.moorage.api.volume.VolumeClaim;
 import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
 import io.moorage.engines.cluster.EngineRoutes;

@@ -2,13 +2,13 @@ package io.moorage.engines;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DataLoss;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.RoleUser;
 import io.moorage.api.tenancy.SharedLimit;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
 import io.moorage.engines.cluster.Controller;

@@ -1,12 +1,12 @@
 package io.moorage.engines;
 
 import io.moorage.api.FrameworkInfo;
-import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.volume.VolumeUse;
 import io.moorage.engines.cluster.Clusters;
 import io.moorage.engines.cluster.Controller;
 import io.moorage.engines.template.Templates;

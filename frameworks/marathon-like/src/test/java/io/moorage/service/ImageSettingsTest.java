@@ -2,11 +2,11 @@ package io.moorage.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.DockerVariables;
 import io.moorage.api.HealthCheck;
 import io.moorage.api.ImageSettings;
-import io.moorage.api.SettingVariables;
 import io.moorage.api.TaskSettings;
+import io.moorage.api.task.DockerVariables;
+import io.moorage.api.task.SettingVariables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.moorage.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.CutOffStop;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.task.CutOffStop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

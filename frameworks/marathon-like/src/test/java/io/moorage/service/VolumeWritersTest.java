@@ -3,7 +3,7 @@ package io.moorage.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.TaskState;
-import io.moorage.api.VolumeClaim;
+import io.moorage.api.volume.VolumeClaim;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package io.moorage.pools;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DataLoss;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.pools.fleet.Controller;
 import io.moorage.pools.fleet.Fleet;
 import io.moorage.pools.fleet.Pool;

@@ -1,6 +1,6 @@
 package io.moorage.repositories;
 
-import io.moorage.api.BackoffPolicy;
+import io.moorage.api.retry.BackoffPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.moorage.agent.daemon;
 
 import io.moorage.agent.daemon.AgentSettings.Address;
-import io.moorage.api.BackoffPolicy;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.Identity;
 import io.moorage.trust.IdentityKeys;

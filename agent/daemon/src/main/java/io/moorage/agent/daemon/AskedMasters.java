@@ -3,7 +3,7 @@ package io.moorage.agent.daemon;
 import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.agent.daemon.http.CallerGate;
 import io.moorage.agent.daemon.http.CallerGate.Said;
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import io.moorage.endpoints.CallerProof;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,7 +1,7 @@
 package io.moorage.agent.engine;
 
-import io.moorage.api.CutOffStop;
 import io.moorage.api.TaskKey;
+import io.moorage.api.task.CutOffStop;
 import io.moorage.link.PeerMessage;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;

@@ -2,10 +2,10 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
-import io.moorage.api.TaskPreparation;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.SigtermScope;
+import io.moorage.api.task.TaskPreparation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

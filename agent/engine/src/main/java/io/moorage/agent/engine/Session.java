@@ -2,9 +2,9 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.link.Capabilities;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ReclaimEstimate;

@@ -1,10 +1,10 @@
 package io.moorage.agent.engine;
 
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.ContainerId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.api.retry.BackoffPolicy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.moorage.agent.runtime;
 
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import io.moorage.api.isolation.PortFilter;
 import java.io.IOException;
 import java.net.InetSocketAddress;

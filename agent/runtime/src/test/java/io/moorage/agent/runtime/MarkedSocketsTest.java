@@ -2,7 +2,7 @@ package io.moorage.agent.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.moorage.cli.command;
 
-import io.moorage.api.DataLoss;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.text.TerminalText;

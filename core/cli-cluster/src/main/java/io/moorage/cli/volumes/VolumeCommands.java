@@ -1,7 +1,7 @@
 package io.moorage.cli.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.OwnVolumes;
+import io.moorage.api.volume.OwnVolumes;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;

@@ -1,6 +1,6 @@
 package io.moorage.content.model;
 
-import io.moorage.api.BackoffPolicy;
+import io.moorage.api.retry.BackoffPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.moorage.engine.command;
 
-import io.moorage.api.DataLoss;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.RefusalCode;

@@ -1,7 +1,6 @@
 package io.moorage.engine.effect;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.DataLoss;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.OperationState;
 import io.moorage.api.PluginId;
@@ -12,6 +11,7 @@ import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.engine.allocation.Snapshot;
 import io.moorage.engine.explain.Explanation;
 import io.moorage.link.ToAgent;

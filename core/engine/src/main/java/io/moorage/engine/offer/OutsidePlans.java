@@ -1,6 +1,6 @@
 package io.moorage.engine.offer;
 
-import io.moorage.api.BackoffPolicy;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.engine.allocation.Snapshot;
 import io.moorage.engine.change.LiveChange.OffersMade;
 import io.moorage.engine.effect.Effect.PlanJudged;

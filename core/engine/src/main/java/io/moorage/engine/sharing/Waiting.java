@@ -1,12 +1,12 @@
 package io.moorage.engine.sharing;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.sharing.status.DemandKey;
 import java.time.Duration;

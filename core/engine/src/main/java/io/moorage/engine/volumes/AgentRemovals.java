@@ -1,10 +1,10 @@
 package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.DataLoss;
 import io.moorage.api.Disk;
 import io.moorage.api.Reservation;
 import io.moorage.api.Role;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;

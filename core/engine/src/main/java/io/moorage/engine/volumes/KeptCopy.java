@@ -1,7 +1,7 @@
 package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.DataLoss;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.link.volume.AgentVolumes;

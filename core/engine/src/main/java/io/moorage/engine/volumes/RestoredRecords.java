@@ -1,8 +1,8 @@
 package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.engine.command.View;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.link.volume.NamedVolume;

@@ -2,8 +2,8 @@ package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FaultDomain;
-import io.moorage.api.Groups;
 import io.moorage.api.VolumeMount;
+import io.moorage.api.demand.Groups;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.VolumeMount;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.engine.command.View;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;

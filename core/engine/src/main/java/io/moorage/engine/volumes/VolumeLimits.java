@@ -1,10 +1,10 @@
 package io.moorage.engine.volumes;
 
-import io.moorage.api.OwnVolumes;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.volume.OwnVolumes;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.link.volume.AgentVolumes;

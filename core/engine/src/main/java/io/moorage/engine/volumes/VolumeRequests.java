@@ -1,11 +1,11 @@
 package io.moorage.engine.volumes;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.DataLoss;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeSettings;
 import io.moorage.api.tenancy.Environment;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;

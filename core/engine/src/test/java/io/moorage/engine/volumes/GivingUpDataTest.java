@@ -2,10 +2,10 @@ package io.moorage.engine.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.DataLoss;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.effect.Effect;

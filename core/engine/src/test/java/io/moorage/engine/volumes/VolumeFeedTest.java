@@ -2,10 +2,10 @@ package io.moorage.engine.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.VolumeClaim;
 import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent.VolumesChanged;
+import io.moorage.api.volume.VolumeClaim;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.scene.FakeFramework;
 import java.util.List;

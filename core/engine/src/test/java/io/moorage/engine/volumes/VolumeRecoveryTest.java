@@ -2,7 +2,6 @@ package io.moorage.engine.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.MachineId;
 import io.moorage.api.MaintenanceSchedule;
 import io.moorage.api.MaintenanceWindow;
@@ -10,6 +9,7 @@ import io.moorage.api.Role;
 import io.moorage.api.Unavailability;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.scene.CborChanges;

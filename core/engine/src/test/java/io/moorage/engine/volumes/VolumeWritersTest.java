@@ -3,9 +3,9 @@ package io.moorage.engine.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.TaskState;
-import io.moorage.api.VolumeClaim.Access;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.volume.VolumeClaim.Access;
 import io.moorage.engine.command.VolumeChange;
 import java.time.Duration;
 import java.util.List;

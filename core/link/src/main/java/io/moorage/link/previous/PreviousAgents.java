@@ -2,9 +2,9 @@ package io.moorage.link.previous;
 
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ExecutorInfo;
-import io.moorage.api.SettingVariables;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSettings;
+import io.moorage.api.task.SettingVariables;
 import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import java.util.Optional;

@@ -2,15 +2,15 @@ package io.moorage.link.volume;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
-import io.moorage.api.VolumeClaim;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
+import io.moorage.api.volume.VolumeClaim;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

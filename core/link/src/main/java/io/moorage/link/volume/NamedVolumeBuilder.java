@@ -1,8 +1,8 @@
 package io.moorage.link.volume;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.VolumeClaim;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.volume.VolumeClaim;
 import io.moorage.link.volume.NamedVolume.Event;
 import io.moorage.link.volume.NamedVolume.Move;
 import io.moorage.link.volume.NamedVolume.SnapshotRequest;

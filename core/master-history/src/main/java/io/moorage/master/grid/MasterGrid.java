@@ -1,6 +1,6 @@
 package io.moorage.master.grid;
 
-import io.moorage.api.BackoffPolicy;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.codec.CodecException;
 import io.moorage.engine.turn.Released;
 import io.moorage.grid.Attachment;

@@ -1,7 +1,7 @@
 package io.moorage.master.lists;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.TaskPreparation;
+import io.moorage.api.task.TaskPreparation;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.explain.Cause;
 import io.moorage.master.explain.Remedies;

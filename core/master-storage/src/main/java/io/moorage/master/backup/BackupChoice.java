@@ -1,6 +1,6 @@
 package io.moorage.master.backup;
 
-import io.moorage.api.ClusterLineage;
+import io.moorage.api.cluster.ClusterLineage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

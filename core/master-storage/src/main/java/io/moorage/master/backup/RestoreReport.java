@@ -1,9 +1,9 @@
 package io.moorage.master.backup;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.PluginId;
 import io.moorage.api.TaskKey;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.tokens.RestoredTokens;
 import io.moorage.engine.state.AdmittedAgent;

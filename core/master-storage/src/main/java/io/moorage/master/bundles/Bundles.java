@@ -2,11 +2,11 @@ package io.moorage.master.bundles;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.StoredImage;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.api.tenancy.Environment;
 import io.moorage.engine.command.plugins.StoredAlerts;

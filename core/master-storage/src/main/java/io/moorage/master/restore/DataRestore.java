@@ -1,7 +1,7 @@
 package io.moorage.master.restore;
 
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.codec.DiskFiles;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.turn.BackupCommands;

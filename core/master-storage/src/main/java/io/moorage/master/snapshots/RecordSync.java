@@ -1,7 +1,7 @@
 package io.moorage.master.snapshots;
 
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.link.volume.NamedVolume;
 import java.io.IOException;

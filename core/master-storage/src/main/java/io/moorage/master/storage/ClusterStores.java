@@ -1,7 +1,7 @@
 package io.moorage.master.storage;
 
-import io.moorage.api.DataLoss;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.master.archive.LogTrimmer;
 import io.moorage.master.bundles.BundleStore;
 import io.moorage.master.peers.MasterAddress;

@@ -1,8 +1,8 @@
 package io.moorage.master.storage;
 
-import io.moorage.api.DataLoss;
 import io.moorage.api.Epoch;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.endpoints.storecopy.StoreCopy;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.VolumeChange;

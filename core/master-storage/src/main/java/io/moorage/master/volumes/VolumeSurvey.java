@@ -2,8 +2,8 @@ package io.moorage.master.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.AgentId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.PluginId;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.workloads.WorkloadRow;

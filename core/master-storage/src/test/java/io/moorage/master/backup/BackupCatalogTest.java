@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.RecoveryKey;
 import java.io.ByteArrayOutputStream;

@@ -4,8 +4,8 @@ import static io.moorage.master.snapshots.FakeLeader.ID;
 import static io.moorage.master.snapshots.FakeLeader.OTHER_ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.endpoints.restic.Restic;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.link.ToAgent;

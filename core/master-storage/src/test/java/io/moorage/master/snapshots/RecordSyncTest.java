@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.codec.DiskFiles;
 import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.command.VolumeChange;

@@ -1,6 +1,6 @@
 package io.moorage.master.membership;
 
-import io.moorage.api.DataLoss;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.secrets.KeyExchange;

@@ -2,7 +2,7 @@ package io.moorage.master.outbound;
 
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.IoEvent.FailureCause;

@@ -1,6 +1,6 @@
 package io.moorage.master.outbound;
 
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import io.moorage.api.tenancy.UrlPattern;
 import java.io.BufferedInputStream;
 import java.io.IOException;

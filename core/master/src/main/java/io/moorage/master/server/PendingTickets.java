@@ -1,6 +1,6 @@
 package io.moorage.master.server;
 
-import io.moorage.api.DataLoss;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.RefusalCode;

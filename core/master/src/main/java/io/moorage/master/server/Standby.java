@@ -1,6 +1,6 @@
 package io.moorage.master.server;
 
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import io.moorage.endpoints.LocalOwner;
 import io.moorage.master.identity.Visible;
 import io.moorage.master.peers.MasterClientOptions;

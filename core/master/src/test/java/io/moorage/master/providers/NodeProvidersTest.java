@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.api.machine.Machine;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.machine.MachineRequest;

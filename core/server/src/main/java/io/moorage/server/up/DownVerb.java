@@ -1,6 +1,6 @@
 package io.moorage.server.up;
 
-import io.moorage.api.DataLoss;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;

@@ -1,7 +1,7 @@
 package io.moorage.server.up;
 
 import io.moorage.agent.daemon.volumes.CopyStore;
-import io.moorage.api.DataLoss;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.link.volume.VolumeCopy;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package io.moorage.workload.gang;
 
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.Filters;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.workload.Turn;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.moorage.workload.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DataLoss;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
@@ -10,6 +9,7 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.workload.Turn;
 import io.moorage.workload.child.Owner;
 import io.moorage.workload.format.FieldTable;

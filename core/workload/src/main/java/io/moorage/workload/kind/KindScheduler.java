@@ -1,10 +1,8 @@
 package io.moorage.workload.kind;
 
 import io.moorage.api.Blob;
-import io.moorage.api.DataLoss;
 import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
-import io.moorage.api.VolumeUse;
 import io.moorage.api.discovery.RoutedWorkload;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.PluginLabels;
@@ -12,6 +10,8 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.volume.DataLoss;
+import io.moorage.api.volume.VolumeUse;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;

@@ -1,12 +1,12 @@
 package io.moorage.workload.kind;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DataLoss;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Cursor;

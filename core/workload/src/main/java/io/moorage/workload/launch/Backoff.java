@@ -1,7 +1,7 @@
 package io.moorage.workload.launch;
 
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.Experimental;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.workload.clock.ClockCorrection;
 import io.moorage.workload.offer.Verdict;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.moorage.workload.launch;
 
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.Experimental;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.Metric;
 import io.moorage.workload.Turn;

@@ -1,9 +1,9 @@
 package io.moorage.workload.mount;
 
 import io.moorage.api.Internal;
-import io.moorage.api.VolumeClaim.Submission;
-import io.moorage.api.VolumeUse;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.volume.VolumeClaim.Submission;
+import io.moorage.api.volume.VolumeUse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

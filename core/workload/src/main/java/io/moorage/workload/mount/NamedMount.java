@@ -1,10 +1,10 @@
 package io.moorage.workload.mount;
 
 import io.moorage.api.Experimental;
-import io.moorage.api.VolumeClaim;
 import io.moorage.api.VolumeMount;
 import io.moorage.api.VolumeSettings;
 import io.moorage.api.VolumeWriter;
+import io.moorage.api.volume.VolumeClaim;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

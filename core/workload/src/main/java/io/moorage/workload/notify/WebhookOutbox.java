@@ -1,9 +1,9 @@
 package io.moorage.workload.notify;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.Internal;
 import io.moorage.api.Role;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.api.scheduler.IoCall.SendHttp;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.WebhookGrant;

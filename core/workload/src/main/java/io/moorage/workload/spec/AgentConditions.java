@@ -1,6 +1,5 @@
 package io.moorage.workload.spec;
 
-import io.moorage.api.Groups;
 import io.moorage.api.Internal;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.OfferConstraints.Exists;
@@ -9,6 +8,7 @@ import io.moorage.api.OfferConstraints.TextMatches;
 import io.moorage.api.OfferConstraints.TextNotEquals;
 import io.moorage.api.OfferConstraints.TextNotMatches;
 import io.moorage.api.Value;
+import io.moorage.api.demand.Groups;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.workload.offer.AgentOffer;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.moorage.workload.spec;
 
 import io.moorage.api.Experimental;
-import io.moorage.api.Groups;
+import io.moorage.api.demand.Groups;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.AttributeConstraint;

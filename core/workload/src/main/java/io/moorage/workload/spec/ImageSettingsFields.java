@@ -2,10 +2,10 @@ package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DockerVariables;
 import io.moorage.api.ImageSettings;
 import io.moorage.api.Internal;
-import io.moorage.api.SettingVariables;
+import io.moorage.api.task.DockerVariables;
+import io.moorage.api.task.SettingVariables;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.json.Cursor;

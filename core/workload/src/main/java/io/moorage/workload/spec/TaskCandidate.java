@@ -1,7 +1,7 @@
 package io.moorage.workload.spec;
 
 import io.moorage.api.Experimental;
-import io.moorage.api.Groups;
+import io.moorage.api.demand.Groups;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.mount.VolumeKey;

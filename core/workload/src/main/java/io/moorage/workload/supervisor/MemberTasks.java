@@ -1,8 +1,8 @@
 package io.moorage.workload.supervisor;
 
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.state.StateStore;

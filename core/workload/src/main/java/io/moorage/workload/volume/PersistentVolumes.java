@@ -1,6 +1,5 @@
 package io.moorage.workload.volume;
 
-import io.moorage.api.DataLoss;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
@@ -13,6 +12,7 @@ import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.launch.RoleUse;

@@ -3,7 +3,7 @@ package io.moorage.workload.launch;
 import static io.moorage.workload.Deliveries.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.BackoffPolicy;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.workload.offer.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;

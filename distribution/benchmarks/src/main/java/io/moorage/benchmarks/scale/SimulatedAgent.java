@@ -11,7 +11,6 @@ import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
 import io.moorage.link.LinkProtocol;
@@ -51,7 +50,7 @@ final class SimulatedAgent {
     private final Map<TaskId, Phase> tasks = new HashMap<>();
     private final Map<TaskId, ToMaster.StatusUpdate> unacknowledged = new LinkedHashMap<>();
     private FrameOrder order = new FrameOrder();
-    private Duration pause = ExponentialBackoff.RECONNECT.first();
+    private Duration pause = LinkProtocol.RECONNECT.first();
     private @Nullable WebSocket socket;
     private boolean registered;
     private int port;
@@ -126,7 +125,7 @@ final class SimulatedAgent {
                 ? URI.create(rejected.getHeaders().get("Location")).getPort()
                 : fleet.masters.get(random.nextInt(fleet.masters.size())).port();
         fleet.vertx.setTimer((long) (pause.toMillis() * (0.5 + random.nextDouble() / 2)), due -> dial());
-        pause = ExponentialBackoff.RECONNECT.after(pause);
+        pause = LinkProtocol.RECONNECT.after(pause);
     }
 
     private void receive(Buffer buffer) {
@@ -144,7 +143,7 @@ final class SimulatedAgent {
             }
             case ToAgent.Registered admitted -> {
                 registered = true;
-                pause = ExponentialBackoff.RECONNECT.first();
+                pause = LinkProtocol.RECONNECT.first();
                 fleet.connected.incrementAndGet();
                 report(List.copyOf(unacknowledged.values()));
             }

@@ -2,10 +2,10 @@ package io.moorage.batch.engine;
 
 import io.moorage.api.Blob;
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.batch.model.JobDefinition;

@@ -1,7 +1,7 @@
 package io.moorage.batch.engine;
 
-import io.moorage.api.VolumeUse;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.volume.VolumeUse;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.StoredForm;
 import io.moorage.workload.mount.VolumeUses;

@@ -1,9 +1,9 @@
 package io.moorage.batch.engine;
 
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.framework.model.ExitMessages;
 import io.moorage.framework.model.ImageTag;
 import io.moorage.workload.Turn;

@@ -2,8 +2,8 @@ package io.moorage.engines.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
-import io.moorage.api.VolumeUse;
 import io.moorage.api.VolumeWriter;
+import io.moorage.api.volume.VolumeUse;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.StoredForm;

@@ -1,7 +1,7 @@
 package io.moorage.engines.cluster;
 
-import io.moorage.api.OwnVolumes;
 import io.moorage.api.scheduler.ClusterVolume;
+import io.moorage.api.volume.OwnVolumes;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.FormatTemplates;
 import io.moorage.workload.Turn;

@@ -1,8 +1,8 @@
 package io.moorage.engines.cluster;
 
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.engines.cluster.ComponentHistory.Failure;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;

@@ -1,7 +1,7 @@
 package io.moorage.service.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.DataLoss;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;

@@ -2,9 +2,9 @@ package io.moorage.service.engine;
 
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskId;
-import io.moorage.api.TaskPreparation;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.task.TaskPreparation;
 import io.moorage.service.model.AppId;
 import java.time.Duration;
 import java.time.Instant;

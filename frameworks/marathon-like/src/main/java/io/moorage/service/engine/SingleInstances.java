@@ -1,9 +1,9 @@
 package io.moorage.service.engine;
 
-import io.moorage.api.CutOffStop;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.task.CutOffStop;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;

@@ -1,10 +1,10 @@
 package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DataLoss;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.framework.http.Routes;
 import io.moorage.framework.model.Result;
 import io.moorage.service.engine.ServiceEngine;

@@ -1,7 +1,7 @@
 package io.moorage.pools.fleet;
 
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.machine.RentedAgent;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.pools.growth.DemandKey;
 import io.moorage.pools.growth.Supply;
 import java.time.Duration;

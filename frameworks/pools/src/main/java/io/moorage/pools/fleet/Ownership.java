@@ -1,7 +1,7 @@
 package io.moorage.pools.fleet;
 
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.api.machine.RentedAgent;
 import java.util.Optional;
 

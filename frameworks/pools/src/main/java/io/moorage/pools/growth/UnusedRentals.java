@@ -1,6 +1,6 @@
 package io.moorage.pools.growth;
 
-import io.moorage.api.BackoffPolicy;
+import io.moorage.api.retry.BackoffPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.moorage.service.format;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.DockerVariables;
+import io.moorage.api.task.DockerVariables;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.HealthCheckDefinition;

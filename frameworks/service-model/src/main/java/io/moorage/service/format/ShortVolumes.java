@@ -2,7 +2,7 @@ package io.moorage.service.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.OwnVolumes;
+import io.moorage.api.volume.OwnVolumes;
 import io.moorage.service.model.AppId;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.moorage.service.model;
 
-import io.moorage.api.BackoffPolicy;
-import io.moorage.api.CutOffStop;
-import io.moorage.api.OwnVolumes;
 import io.moorage.api.VolumeSettings;
+import io.moorage.api.retry.BackoffPolicy;
+import io.moorage.api.task.CutOffStop;
+import io.moorage.api.volume.OwnVolumes;
 import io.moorage.workload.child.Owner;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.spec.TaskSpec;

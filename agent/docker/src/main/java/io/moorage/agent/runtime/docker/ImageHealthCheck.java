@@ -2,7 +2,7 @@ package io.moorage.agent.runtime.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.exception.DockerException;
-import io.moorage.api.DockerVariables;
+import io.moorage.api.task.DockerVariables;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.HostConfig;
-import io.moorage.api.SettingVariables;
+import io.moorage.api.task.SettingVariables;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;

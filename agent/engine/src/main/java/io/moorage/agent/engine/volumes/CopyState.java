@@ -1,6 +1,6 @@
 package io.moorage.agent.engine.volumes;
 
-import io.moorage.api.BackoffPolicy;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.link.volume.VolumeCopy;
 import io.moorage.link.volume.VolumeCopy.SnapshotResult;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ProxySelector;

@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.forwarder;
 
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.api.RelayMark;
+import io.moorage.api.cluster.RelayMark;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.launch;
 
-import io.moorage.api.TaskPreparation;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.task.TaskPreparation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.moorage.agent.runtime.names;
 
 import io.moorage.api.ImageSettings;
-import io.moorage.api.SettingVariables;
 import io.moorage.api.discovery.ServiceHostName;
+import io.moorage.api.task.SettingVariables;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;

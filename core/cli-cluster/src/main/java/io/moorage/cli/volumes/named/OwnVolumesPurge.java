@@ -1,8 +1,8 @@
 package io.moorage.cli.volumes.named;
 
-import io.moorage.api.DataLoss;
-import io.moorage.api.OwnVolumes;
 import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.volume.DataLoss;
+import io.moorage.api.volume.OwnVolumes;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;

@@ -1,7 +1,7 @@
 package io.moorage.cli.workload.importers;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.DataLoss;
+import io.moorage.api.volume.DataLoss;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.LossConfirmation;

@@ -1,11 +1,11 @@
 package io.moorage.engine.command.agents;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.change.DurableChange.AgentAdmitted;

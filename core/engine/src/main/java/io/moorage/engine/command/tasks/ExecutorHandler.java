@@ -2,13 +2,13 @@ package io.moorage.engine.command.tasks;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
-import io.moorage.api.CutOffStop;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskMailbox;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.task.CutOffStop;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Outbox;

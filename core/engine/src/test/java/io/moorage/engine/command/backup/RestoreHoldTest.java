@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
-import io.moorage.api.ClusterLineage;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.MachineId;
 import io.moorage.api.MaintenanceSchedule;
@@ -15,6 +14,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskState;
 import io.moorage.api.Unavailability;
+import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.command.Command;

@@ -1,8 +1,8 @@
 package io.moorage.master.plugins.runtime;
 
-import io.moorage.api.BackoffPolicy;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
+import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;

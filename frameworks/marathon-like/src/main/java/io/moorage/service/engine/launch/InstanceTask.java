@@ -2,7 +2,6 @@ package io.moorage.service.engine.launch;
 
 import io.moorage.api.CheckInfo;
 import io.moorage.api.ContainerInfo;
-import io.moorage.api.CutOffStop;
 import io.moorage.api.DiscoveryInfo;
 import io.moorage.api.HealthCheck;
 import io.moorage.api.TaskId;
@@ -10,6 +9,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.TerminalSize;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.task.CutOffStop;
 import io.moorage.service.engine.rules.IpProtocolRules;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.ContainerState;

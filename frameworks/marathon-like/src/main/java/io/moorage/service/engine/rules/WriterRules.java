@@ -1,7 +1,7 @@
 package io.moorage.service.engine.rules;
 
-import io.moorage.api.VolumeUse;
 import io.moorage.api.VolumeWriter;
+import io.moorage.api.volume.VolumeUse;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Autoscale;

@@ -2,10 +2,10 @@ package io.moorage.service.engine.stored;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.moorage.api.AgentId;
-import io.moorage.api.CutOffStop;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.task.CutOffStop;
 import io.moorage.framework.state.Required;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;

@@ -1,5 +1,7 @@
-package io.moorage.api;
+package io.moorage.api.task;
 
+import io.moorage.api.Blob;
+import io.moorage.api.Internal;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package io.moorage.api;
+package io.moorage.api.retry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
-package io.moorage.api;
+package io.moorage.api.demand;
 
+import io.moorage.api.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,13 @@
-package io.moorage.api;
+package io.moorage.api.volume;
 
+import io.moorage.api.Experimental;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * A stored definition's use of a named volume. It keeps the volume from being destroyed, also while the workload has no task.
  *
- * @param workload as in {@link VolumeWriter}
+ * @param workload as in {@link io.moorage.api.VolumeWriter}
  * @param finite whether the claim ends by itself, as that of a job without a schedule does. Other writers then wait for it.
  * @param writers the volume's setting, if the definition gives it
  * @param submission absent if the master is to keep what it knows

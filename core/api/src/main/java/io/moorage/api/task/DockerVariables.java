@@ -1,4 +1,6 @@
-package io.moorage.api;
+package io.moorage.api.task;
+
+import io.moorage.api.Internal;
 
 /** The command with which a health check asks the Docker runtime for the image's HEALTHCHECK. */
 @Internal

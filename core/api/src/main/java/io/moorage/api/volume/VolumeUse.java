@@ -1,5 +1,7 @@
-package io.moorage.api;
+package io.moorage.api.volume;
 
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
 import java.util.List;
 import java.util.stream.IntStream;
 

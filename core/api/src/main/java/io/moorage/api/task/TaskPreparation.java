@@ -1,5 +1,8 @@
-package io.moorage.api;
+package io.moorage.api.task;
 
+import io.moorage.api.Experimental;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
 import java.util.List;
 
 /**

@@ -1,4 +1,6 @@
-package io.moorage.api;
+package io.moorage.api.cluster;
+
+import io.moorage.api.Internal;
 
 /**
  * The marks of traffic that Moorage sends for somebody else. Its socket belongs to the cluster's owner, so without a mark a master or

@@ -1,8 +1,10 @@
-package io.moorage.api;
+package io.moorage.api.volume;
 
-import io.moorage.api.VolumeClaim.Access;
-import io.moorage.api.VolumeClaim.Submission;
-import io.moorage.api.VolumeClaim.Writers;
+import io.moorage.api.Experimental;
+import io.moorage.api.VolumeWriter;
+import io.moorage.api.volume.VolumeClaim.Access;
+import io.moorage.api.volume.VolumeClaim.Submission;
+import io.moorage.api.volume.VolumeClaim.Writers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,11 @@
-package io.moorage.api;
+package io.moorage.api.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.VolumeClaim.Access;
-import io.moorage.api.VolumeClaim.Submission;
-import io.moorage.api.VolumeClaim.Writers;
+import io.moorage.api.VolumeWriter;
+import io.moorage.api.volume.VolumeClaim.Access;
+import io.moorage.api.volume.VolumeClaim.Submission;
+import io.moorage.api.volume.VolumeClaim.Writers;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
-package io.moorage.api;
+package io.moorage.api.volume;
 
+import io.moorage.api.Experimental;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,6 @@
-package io.moorage.api;
+package io.moorage.api.retry;
 
+import io.moorage.api.Experimental;
 import java.time.Duration;
 
 /**

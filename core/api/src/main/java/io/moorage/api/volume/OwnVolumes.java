@@ -1,5 +1,7 @@
-package io.moorage.api;
+package io.moorage.api.volume;
 
+import io.moorage.api.Internal;
+import io.moorage.api.VolumeSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,5 +1,8 @@
-package io.moorage.api;
+package io.moorage.api.task;
 
+import io.moorage.api.ImageSettings;
+import io.moorage.api.Internal;
+import io.moorage.api.TaskSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
-package io.moorage.api;
+package io.moorage.api.cluster;
 
+import io.moorage.api.ClusterId;
+import io.moorage.api.Internal;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,7 +1,8 @@
-package io.moorage.api;
+package io.moorage.api.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
