@@ -30,7 +30,10 @@ final class MillionCommand extends BenchCommand.WithData {
     @Option(names = "--masters", paramLabel = "N", description = "1 (default), 3 or 5")
     private int masters = 1;
 
-    @Option(names = "--roles", paramLabel = "N", description = "roles with quotas that share the workloads (default: 0)")
+    @Option(
+            names = "--roles",
+            paramLabel = "N",
+            description = "roles with quotas that share the workloads (default: 0)")
     private int roles;
 
     @Option(names = "--with", paramLabel = "FEATURE", split = ",", description = "ports, health or spread")
@@ -45,7 +48,11 @@ final class MillionCommand extends BenchCommand.WithData {
 
     @Override
     void measure(Report report) throws IOException, InterruptedException {
-        if (agents < 1 || workloads < 0 || instances < 1 || roles < 0 || !Set.of(1, 3, 5).contains(masters)) {
+        if (agents < 1
+                || workloads < 0
+                || instances < 1
+                || roles < 0
+                || !Set.of(1, 3, 5).contains(masters)) {
             throw invalid("Specify at least one agent and one instance, and 1, 3 or 5 masters.");
         }
         if (masters == 1 && cases.contains(ScaleBenchmark.Case.failover)) {

@@ -52,7 +52,8 @@ class BenchVerbTest {
                         .split(" ", -1));
 
         assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
-        var json = Json.read(out.toString(StandardCharsets.UTF_8).lines().toList().getLast());
+        var json =
+                Json.read(out.toString(StandardCharsets.UTF_8).lines().toList().getLast());
         assertThat(json.path("tasks").asInt()).isEqualTo(450);
         assertThat(json.fieldNames())
                 .toIterable()

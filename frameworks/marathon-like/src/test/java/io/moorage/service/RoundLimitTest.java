@@ -76,7 +76,10 @@ class RoundLimitTest {
         host.request("PUT", "/v2/apps/large?force=true", "{'instances':150}");
         host.offer();
 
-        assertThat(host.live()).hasSize(200).filteredOn(task -> task.killWanted()).hasSize(50);
+        assertThat(host.live())
+                .hasSize(200)
+                .filteredOn(task -> task.killWanted())
+                .hasSize(50);
     }
 
     private static void create(SchedulerHost host, String id, int instances) {

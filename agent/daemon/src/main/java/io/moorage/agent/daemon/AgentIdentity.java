@@ -137,7 +137,8 @@ final class AgentIdentity {
             nextAttemptNanos = now;
         } else if (renewal.isComplete() && now - nextAttemptNanos >= 0) {
             nextAttemptNanos = now + pause.toNanos();
-            pause = Collections.min(List.of(RETRY.after(pause), present.lifetime().dividedBy(10)));
+            pause = Collections.min(
+                    List.of(RETRY.after(pause), present.lifetime().dividedBy(10)));
             renewNow(master);
         }
     }

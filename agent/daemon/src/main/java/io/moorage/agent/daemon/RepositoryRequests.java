@@ -69,7 +69,8 @@ final class RepositoryRequests implements SnapshotRepository.Connector {
 
         @Override
         public RestBackend.Response send(RestBackend.Request request) throws IOException {
-            var connection = http.toMaster(request.method(), LinkProtocol.REPOSITORY_PATH + request.path(), access.grant());
+            var connection =
+                    http.toMaster(request.method(), LinkProtocol.REPOSITORY_PATH + request.path(), access.grant());
             int status;
             try {
                 status = transmit(request, connection);

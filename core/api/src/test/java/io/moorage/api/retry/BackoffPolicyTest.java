@@ -20,7 +20,8 @@ class BackoffPolicyTest {
 
     @Test
     void shouldSpreadADelayOverItsSecondHalfAlsoAtTheMaximum() {
-        assertThat(Stream.of(0.0, 0.5, 1.0).map(random -> POLICY.delay(9, random).toMillis()))
+        assertThat(Stream.of(0.0, 0.5, 1.0)
+                        .map(random -> POLICY.delay(9, random).toMillis()))
                 .containsExactly(2500L, 3750L, 5000L);
     }
 }

@@ -117,7 +117,8 @@ public final class AddressFeed {
     /** Adds the messages that are due to a turn's effects. Changes go first, so that a task leaves before it is killed. */
     public void settle(List<Effect> effects, Instant now) {
         if (nextRound()
-                .filter(at -> !at.isAfter(now) || (table.hasUrgentChanges() && paidUntil.isBefore(now.plus(KILL_CREDIT)) && kills(effects)))
+                .filter(at -> !at.isAfter(now)
+                        || (table.hasUrgentChanges() && paidUntil.isBefore(now.plus(KILL_CREDIT)) && kills(effects)))
                 .isPresent()) {
             effects.addAll(0, send(takeChanges(), sessions.values()));
             paidUntil = latest(paidUntil, now).plus(PER_AGENT.multipliedBy(sessions.size()));

@@ -42,7 +42,6 @@ final class ClusterSnapshot {
     /** The number of tasks on the agents. */
     int tasks;
 
-
     /** The work with a time limit that has a place but no tasks yet. A hold that ignored it would promise too late a start, or none. */
     final List<Occupant> starting = new ArrayList<>();
 

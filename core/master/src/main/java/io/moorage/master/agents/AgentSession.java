@@ -450,7 +450,10 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
     }
 
     private void invite() {
-        links.vertx().setTimer(AgentLinkConfig.REGISTRATION_TURN.toMillis(), timer -> links.registrations().leave(number));
+        links.vertx()
+                .setTimer(
+                        AgentLinkConfig.REGISTRATION_TURN.toMillis(),
+                        timer -> links.registrations().leave(number));
         stage = Stage.EXPECTS_REGISTER;
         send(new ToAgent.Leading(
                 links.masterVersion(),

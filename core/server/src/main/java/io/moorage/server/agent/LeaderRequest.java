@@ -68,7 +68,11 @@ record LeaderRequest(String path, Optional<JsonNode> body, Function<String, SSLS
     /** Returns empty if the master does not lead. */
     private Optional<Response> sendTo(String master, Consumer<String> namedLeader) throws IOException {
         var connection = new MasterTransport(() -> Optional.of(sockets.apply(master)), true)
-                .open(body.isPresent() ? "POST" : "GET", "https://" + master + path, Optional.empty(), SILENCE_MILLIS_MAX);
+                .open(
+                        body.isPresent() ? "POST" : "GET",
+                        "https://" + master + path,
+                        Optional.empty(),
+                        SILENCE_MILLIS_MAX);
         if (body.isPresent()) {
             var bytes = Json.compact(body.get()).getBytes(StandardCharsets.UTF_8);
             try (var out = MasterTransport.body(connection, "application/json", bytes.length)) {

@@ -73,7 +73,8 @@ class LeaderRequestTest {
     private String serve(MasterTrust trust, HttpHandler handler) throws IOException, GeneralSecurityException {
         var tls = SSLContext.getInstance("TLSv1.3");
         tls.init(new KeyManager[] {trust.keys()}, null, null);
-        var server = HttpsServer.create(new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], 0), 0, "/", handler);
+        var server =
+                HttpsServer.create(new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], 0), 0, "/", handler);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.start();
         servers.add(server);

@@ -135,7 +135,8 @@ public final class OfferRound<K, G, W> {
         if (full()) {
             return;
         }
-        long launches = Math.min(LAUNCHES_MAX, wanted.stream().mapToLong(Launchable::count).sum());
+        long launches = Math.min(
+                LAUNCHES_MAX, wanted.stream().mapToLong(Launchable::count).sum());
         ranksOnce |= comparisons + launches * owned.size() > COMPARISONS_MAX;
         var revocable = new ArrayList<Launchable<K>>();
         placeInTurn(held.isEmpty() ? wanted : placeOnHeld(wanted), (next, work) -> {

@@ -89,7 +89,8 @@ final class PackedOrder {
         var rest = IntStream.range(0, offers.size())
                 .filter(position -> position != tried)
                 .mapToObj(this::fit);
-        return (best.tooSmall() ? rest : rest.sorted(BEST_FIRST)).anyMatch(fit -> tryLaunch(offers.get(fit.position()), launch));
+        return (best.tooSmall() ? rest : rest.sorted(BEST_FIRST))
+                .anyMatch(fit -> tryLaunch(offers.get(fit.position()), launch));
     }
 
     /**
@@ -161,7 +162,8 @@ final class PackedOrder {
         var zone = attributes.apply(AgentOffer.ZONE);
         return region == null && zone == null
                 ? List.of()
-                : Stream.concat(Stream.ofNullable(region), Stream.ofNullable(zone)).toList();
+                : Stream.concat(Stream.ofNullable(region), Stream.ofNullable(zone))
+                        .toList();
     }
 
     @SuppressWarnings("ReferenceEquality") // An offer returns the same bundle until a task is launched on it.

@@ -132,7 +132,8 @@ public final class ScaleBenchmark {
                 "simulated agents' CPU",
                 (ProcessFigures.ofThis().cpuSeconds() - ownCpuBefore) * micros,
                 "us");
-        report.single("residentMib", "leader's resident memory", leader.figures().residentMib(), "MiB");
+        report.single(
+                "residentMib", "leader's resident memory", leader.figures().residentMib(), "MiB");
         report.single(
                 "heapBytesPerTask",
                 masters.size() == 1 ? "live heap per task" : "used heap per task, with garbage",
@@ -193,7 +194,9 @@ public final class ScaleBenchmark {
             for (int i = 0; i < SAMPLES; i++) {
                 launchOne(); // A changed cluster has no cached page.
                 long start = System.nanoTime();
-                leader.client().get("/moorage/v1/lists/" + page).orFail("Cannot read a page.", "Check the master's log.");
+                leader.client()
+                        .get("/moorage/v1/lists/" + page)
+                        .orFail("Cannot read a page.", "Check the master's log.");
                 figures.add(System.nanoTime() - start);
             }
             report.latency(page + "Page", "the console's list of " + page, figures);
@@ -208,7 +211,11 @@ public final class ScaleBenchmark {
         builder.environment().put("HOME", leader.invocation().home().toString());
         builder.environment().put("MOOR_MASTER", leader.endpoint().url());
         var log = leader.folder().resolve(arguments.getFirst() + ".log");
-        if (builder.redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor() != 0) {
+        if (builder.redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start()
+                        .waitFor()
+                != 0) {
             throw new IOException("'moor %s' failed: %s".formatted(String.join(" ", arguments), Files.readString(log)));
         }
     }
@@ -279,9 +286,14 @@ public final class ScaleBenchmark {
         leader.kill();
         masters.remove(leader);
         var weight = Json.object().put("weight", 2);
-        await("masters that take a write", () -> masters.stream()
-                .filter(master -> succeeds(() -> master.client().put("/moorage/v1/weights/probe", weight).ok()))
-                .count(), 1);
+        await(
+                "masters that take a write",
+                () -> masters.stream()
+                        .filter(master -> succeeds(() -> master.client()
+                                .put("/moorage/v1/weights/probe", weight)
+                                .ok()))
+                        .count(),
+                1);
         seconds("firstWrite", "from the leader's death until a write", start);
         findLeader();
         await("disconnected agents", () -> connected - fleet.connected.get(), 1);

@@ -93,11 +93,13 @@ final class SimulatedAgent {
         if (lost) {
             return;
         }
-        var options = new WebSocketConnectOptions()
-                .setHost("127.0.0.1")
-                .setPort(port)
-                .setURI("/moorage/v1/agent");
-        fleet.client.connect(options).onSuccess(this::opened).onFailure(fleet::failed).onFailure(this::dialLater);
+        var options =
+                new WebSocketConnectOptions().setHost("127.0.0.1").setPort(port).setURI("/moorage/v1/agent");
+        fleet.client
+                .connect(options)
+                .onSuccess(this::opened)
+                .onFailure(fleet::failed)
+                .onFailure(this::dialLater);
     }
 
     private void opened(WebSocket opened) {
@@ -250,7 +252,8 @@ final class SimulatedAgent {
         report(next);
     }
 
-    private ToMaster.StatusUpdate update(FrameworkId framework, TaskId task, TaskState state, Optional<Boolean> healthy) {
+    private ToMaster.StatusUpdate update(
+            FrameworkId framework, TaskId task, TaskState state, Optional<Boolean> healthy) {
         var random = ThreadLocalRandom.current();
         var uuid = new StatusUuid(new UUID(random.nextLong(), random.nextLong()).toString());
         var update = new ToMaster.StatusUpdate(framework, status(task, state, healthy, Optional.of(uuid)), state);

@@ -34,7 +34,9 @@ final class Waves {
             Instant due,
             String mark,
             Instant decidedAt,
-            @Required @JsonDeserialize(as = LinkedHashSet.class) Set<JobName> jobs) {
+
+            @Required @JsonDeserialize(as = LinkedHashSet.class)
+            Set<JobName> jobs) {
         Run run(JobName job) {
             return Run.ofSlot(job, due, mark, decidedAt);
         }

@@ -91,9 +91,10 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     void run(List<Launchable<AppId>> wanted) {
         wanted.forEach(waiting -> moves.unplan(waiting.key()));
         var revocable = wanted.stream()
-                .collect(Collectors.partitioningBy(
-                        waiting -> app(waiting.key()).definition().spec().claim().revocable()));
-        LaunchTurns.groups(revocable.getOrDefault(false, List.of()), roundSize()).forEach(round::place);
+                .collect(Collectors.partitioningBy(waiting ->
+                        app(waiting.key()).definition().spec().claim().revocable()));
+        LaunchTurns.groups(revocable.getOrDefault(false, List.of()), roundSize())
+                .forEach(round::place);
         round.place(revocable.getOrDefault(true, List.of()));
         round.place(moves.launchable());
         round.answer();

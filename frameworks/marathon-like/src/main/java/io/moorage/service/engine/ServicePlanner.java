@@ -55,7 +55,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private final Alarms<AppId> reviews = new Alarms<>();
     private final PlanPacer pacer = new PlanPacer();
     private final LaunchTurns turns = new LaunchTurns();
-    
+
     /** The apps whose launches in this turn need more than a smaller count in the queue. */
     private final Set<AppId> planAtOnce = new HashSet<>();
 

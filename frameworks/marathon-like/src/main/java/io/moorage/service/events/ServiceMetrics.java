@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-
 /** The framework's Prometheus metrics. They are totals without IDs, because {@code /metrics} is not filtered by role. */
 final class ServiceMetrics {
     private final Map<String, Long> eventsByType = new TreeMap<>();

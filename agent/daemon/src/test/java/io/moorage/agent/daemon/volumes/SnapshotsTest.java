@@ -128,7 +128,8 @@ class SnapshotsTest {
 
         var killed = host.submit(IDLE, volume);
         var delayed = host.submit(IDLE, volume);
-        Await.until("the task waits", () -> "Waiting while a volume is being copied.".equals(host.progress.get(delayed)));
+        Await.until(
+                "the task waits", () -> "Waiting while a volume is being copied.".equals(host.progress.get(delayed)));
         host.launches.get(killed).interrupt();
         host.launches.get(killed).join();
 

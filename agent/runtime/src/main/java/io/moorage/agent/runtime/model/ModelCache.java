@@ -59,8 +59,9 @@ public final class ModelCache extends AgentCache<TaskModels.Attempt> {
     void requireSpace(String id, LongSupplier remainingBytes) throws IOException {
         var lacking = reserve(id, remainingBytes, spare);
         if (lacking.isPresent()) {
-            throw new ModelException("the agent's disk lacks %s for it. Free some space, or select fewer files with 'files'"
-                    .formatted(DownloadProgress.size(lacking.get())));
+            throw new ModelException(
+                    "the agent's disk lacks %s for it. Free some space, or select fewer files with 'files'"
+                            .formatted(DownloadProgress.size(lacking.get())));
         }
     }
 

@@ -76,9 +76,8 @@ final class PreparedLaunches {
         };
         if (!isolation.execPrefix().isEmpty()
                 || (config.hasImage() && !isolation.commandPrefix().isEmpty())) {
-            throw new IOException(
-                    "runtime '%s' cannot apply an isolator's wrapper command"
-                            .formatted(RuntimeFeatures.runtimeOf(config.task())));
+            throw new IOException("runtime '%s' cannot apply an isolator's wrapper command"
+                    .formatted(RuntimeFeatures.runtimeOf(config.task())));
         }
         var task = isolated(config, isolation);
         // The task of a custom executor's container is the executor's program by now.

@@ -69,7 +69,8 @@ public final class InstallContainer {
                 .settings(TaskSettings.of(task).withSteps(List.of()))
                 .build();
         return new ContainerConfig(
-                new ContainerId("%s.python-%.8s".formatted(container.containerId().value(), UUID.randomUUID())),
+                new ContainerId(
+                        "%s.python-%.8s".formatted(container.containerId().value(), UUID.randomUUID())),
                 container.frameworkId(),
                 installation,
                 sandbox.toString(),

@@ -35,8 +35,7 @@ class WrappedExecTest {
         "nobody, 0, bwrap --ro-bind / / --dev /dev --proc /proc --unshare-net --unshare-user --uid 0 --",
         "nobody, 0, unshare --map-root-user --net --mount"
     })
-    void shouldHaveTheTasksRestrictions(String user, int uid, String prefix, @TempDir Path directory)
-            throws Exception {
+    void shouldHaveTheTasksRestrictions(String user, int uid, String prefix, @TempDir Path directory) throws Exception {
         Files.setAttribute(directory, "unix:mode", 0755);
         var config = ProcessConfig.in(directory.resolve("keeper")).with(HostUsers.named());
         var agent = new ExtendedRuntime(

@@ -75,7 +75,8 @@ public final class UsageHistory implements AutoCloseable {
 
     /** Runs the step shortly after the end of each interval. */
     private void repeat(String action, long offsetMillis, PeriodicWork.Step step) {
-        workers.add(new PeriodicWork(action + " the usage history", () -> untilEnd(clock.millis() - offsetMillis), step));
+        workers.add(
+                new PeriodicWork(action + " the usage history", () -> untilEnd(clock.millis() - offsetMillis), step));
     }
 
     private static Duration untilEnd(long time) {

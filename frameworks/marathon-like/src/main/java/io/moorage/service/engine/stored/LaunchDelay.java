@@ -12,7 +12,11 @@ import java.util.Optional;
  *
  * @param configVersion another one starts without delay
  */
-public record LaunchDelay(Instant configVersion, @Required long millis, Instant notBefore, @Required int failures) {
+public record LaunchDelay(
+        Instant configVersion,
+        @Required long millis,
+        Instant notBefore,
+        @Required int failures) {
     private LaunchDelay(Instant configVersion, Backoff backoff) {
         this(configVersion, backoff.delay().toMillis(), backoff.notBefore(), backoff.failures());
     }
