@@ -16,6 +16,7 @@ import io.moorage.batch.engine.JobClaims;
 import io.moorage.batch.engine.StateLoader;
 import io.moorage.batch.http.Api;
 import io.moorage.batch.http.BatchKind;
+import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.StoredDefinition;
 import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
@@ -65,6 +66,8 @@ final class BatchScheduler extends BundledScheduler {
         kind = new BatchKind(engine, history);
         engine.state().use(Packing.of(start));
         engine.state().use(volumeClaims());
+        int room = Integer.parseInt(start.config().getOrDefault("master_tasks_max", "0"));
+        engine.state().limitLive(Math.max(JobLimits.CONCURRENCY_MAX, room));
         EarlierGangs.migrate(engine.state(), start);
         addParticipant(engine.state()
                 .notifier()

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * @param state the scheduler's committed key-value state, sorted by key
  * @param entropy 64 random bits; schedulers must derive IDs from these instead of their own random source
  * @param config the master's {@code hostname}, its address as {@code leader} and {@code leader_url}, its
- *     {@code master_region} if it has a fault domain, and the settings that an operator supplied.
+ *     {@code master_tasks_max} (the running tasks that its heap has room for), {@code master_region} if it has a fault domain, and the settings that an operator supplied.
  *     Declare and read settings with {@link io.moorage.api.settings.Configurable}
  */
 @Stable

@@ -556,6 +556,7 @@ public final class PluginHost implements AutoCloseable {
         address = () -> {
             var config = new HashMap<>(reached.get());
             config.put("leader_url", scheme + "://" + config.get("leader"));
+            config.put("master_tasks_max", Integer.toString(stateLimit().tasksMax()));
             domain.ifPresent(own -> config.put("master_region", own.region()));
             if (archive.getAsBoolean()) {
                 config.put("master_archives", "true");

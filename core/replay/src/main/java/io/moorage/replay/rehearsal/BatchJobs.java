@@ -114,7 +114,7 @@ final class BatchJobs {
             var terms = job.first().allTerms();
             var json =
                     definitions.write(Workloads.job(id), job).put("array", left).put("forgetAfter", "1s");
-            json.put("concurrency", terms.concurrency().orElse(Math.min(left, JobLimits.LIVE_MAX)));
+            json.put("concurrency", terms.concurrency().orElse(Math.min(left, JobLimits.CONCURRENCY_MAX)));
             json.put("gang", terms.gang().isPresent())
                     .put("revocable", job.tasks.stream().anyMatch(scenario::isRevocable));
             terms.priority().ifPresent(priority -> json.put("priority", priority));

@@ -158,16 +158,18 @@ public final class OfferRound<K, G, W> {
             return launch -> byAffinity(affinity.get()).anyMatch(launch);
         }
         var order = packed.get(placement.kind(key));
-        if (!packing.enabled() || owned.size() < 2 || (order == null && comparisons >= COMPARISONS_MAX)) {
+        // The ranking forgets an offer that is turned down, as one without the models is at first.
+        boolean ranks = ranksOnce && placement.models(work).isEmpty();
+        if (!packing.enabled() || owned.size() < 2 || ((order == null || !ranks) && comparisons >= COMPARISONS_MAX)) {
             return this::nextInTurn;
         }
-        comparisons += order == null || !ranksOnce ? owned.size() : 0;
+        comparisons += order == null || !ranks ? owned.size() : 0;
         if (order == null) {
             order = new PackedOrder(
                     owned, packing, placement.size(work), placement.claim(work), placement.replicas(key));
             packed.put(placement.kind(key), order);
         }
-        return ranksOnce ? order::launchOnFirstRanked : order::launchOnFirst;
+        return ranks ? order::launchOnFirstRanked : order::launchOnFirst;
     }
 
     /** Rendezvous hashing (Thaler and Ravishankar): an agent that comes or goes does not reorder the others. */

@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Task reconciliation, both after a scheduler restart and periodically. Tasks on an agent that has not reported in this
@@ -36,12 +38,18 @@ public final class Reconciliation<I extends LaunchedTask> {
 
     private static final Duration SLICE_PAUSE = Duration.ofSeconds(1);
 
+    /** The master accepts 10,000 calls in one batch. */
+    private static final int KILLS_PER_TURN_MAX = 5_000;
+
     private final InstanceTracker<?, I> tracker;
     private final InstanceListener<I> listener;
     private final Set<AgentId> unsettled;
     private final Deque<I> gone = new ArrayDeque<>();
     private final Deque<AgentId> unasked = new ArrayDeque<>();
+    private final Deque<I> unkilled = new ArrayDeque<>();
     private final DisplacedTasks<I> displaced;
+    private @Nullable Turn killingTurn;
+    private int kills;
     private boolean subscribed;
     private Instant reconcileAt = Instant.MAX;
 
@@ -75,7 +83,34 @@ public final class Reconciliation<I extends LaunchedTask> {
         subscribed = true;
         unasked.clear();
         reconcile(turn);
-        tracker.all().stream().filter(listener::stopping).forEach(turn::kill);
+        unkilled.clear();
+        kill(turn, tracker.all().stream().filter(listener::stopping).toList());
+    }
+
+    /**
+     * Kills any number of tasks, thousands of them in later turns. Store first that they are {@link InstanceListener#stopping}, so
+     * that a restart continues with the rest. Before the subscription, it does nothing.
+     */
+    public void kill(Turn turn, Collection<I> instances) {
+        if (subscribed) {
+            unkilled.addAll(instances);
+            sendKills(turn);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each turn is one object.
+    private void sendKills(Turn turn) {
+        if (unkilled.isEmpty()) {
+            return;
+        }
+        kills = turn == killingTurn ? kills : 0;
+        killingTurn = turn;
+        while (kills < KILLS_PER_TURN_MAX && !unkilled.isEmpty()) {
+            tracker.find(unkilled.removeFirst().taskId()).ifPresent(instance -> {
+                kills += instance.taskIds().size();
+                turn.kill(instance);
+            });
+        }
     }
 
     /** Handles the recovery outcome of one agent. */
@@ -133,6 +168,7 @@ public final class Reconciliation<I extends LaunchedTask> {
      */
     public void settle(Turn turn) {
         displaced.settle(turn);
+        sendKills(turn);
         for (int ended = 0; ended < GONE_PER_TURN_MAX && !gone.isEmpty(); ended++) {
             tracker.find(gone.removeFirst().taskId())
                     .ifPresent(instance -> listener.gone(turn, instance, gone(turn, instance)));
@@ -157,6 +193,6 @@ public final class Reconciliation<I extends LaunchedTask> {
     /** Returns the time at which reconciliation next needs a turn, or {@link Instant#MAX} for never. */
     public Instant wakeAt(Instant now) {
         var next = displaced.wakeAt().isBefore(reconcileAt) ? displaced.wakeAt() : reconcileAt;
-        return gone.isEmpty() ? next : now;
+        return gone.isEmpty() && unkilled.isEmpty() ? next : now;
     }
 }

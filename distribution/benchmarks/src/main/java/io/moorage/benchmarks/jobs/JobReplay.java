@@ -62,7 +62,7 @@ final class JobReplay {
         this.list = list;
         this.storedMax = storedMax;
         this.progress = progress;
-        gangs = list.processors() <= JobLimits.LIVE_MAX
+        gangs = list.processors() <= JobLimits.CONCURRENCY_MAX
                 && list.jobs().stream().allMatch(job -> job.processors() <= Gang.MEMBERS_MAX);
         starts = new double[list.jobs().size()];
         exits = new int[starts.length];

@@ -37,7 +37,7 @@ public final class BatchEngine {
         steering = new Steering(state, reconciliation, queue, outputs, slots);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, slots, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
-        commands = new Commands(state, reconciliation, queue);
+        commands = new Commands(state, queue);
         submissions = new Submissions(state, commands, queue, outputs);
     }
 

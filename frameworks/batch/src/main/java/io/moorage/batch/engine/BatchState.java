@@ -9,6 +9,7 @@ import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.batch.model.JobDefinition;
+import io.moorage.batch.model.JobLimits;
 import io.moorage.framework.state.Quarantine;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
@@ -46,6 +47,8 @@ import java.util.stream.Stream;
 public final class BatchState {
     private final SortedMap<String, Job> jobs = new TreeMap<>();
     private final InstanceTracker<String, LiveTask> live = new InstanceTracker<>(LiveTask::jobId);
+    private final List<Job> killed = new ArrayList<>();
+    private int liveMax = JobLimits.CONCURRENCY_MAX;
     private final Map<String, Workflow> workflows = new TreeMap<>();
     private final Alarms<TaskId> deadlines = new Alarms<>();
     private final StateWriter writer = new StateWriter();
@@ -138,6 +141,26 @@ public final class BatchState {
 
     InstanceTracker<String, LiveTask> tracker() {
         return live;
+    }
+
+    /** Sets how many tasks of all jobs may be live at once. */
+    public void limitLive(int max) {
+        liveMax = max;
+    }
+
+    int liveMax() {
+        return liveMax;
+    }
+
+    /** Has the live tasks of an ending job killed at the end of the turn. */
+    void kill(Job job) {
+        killed.add(job);
+    }
+
+    List<Job> takeKilled() {
+        var taken = List.copyOf(killed);
+        killed.clear();
+        return taken;
     }
 
     int liveCount() {

@@ -10,7 +10,6 @@ import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
-import io.moorage.workload.task.Reconciliation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,13 +19,13 @@ import java.util.stream.Stream;
 /** What users ask for. Each either changes the state, or is refused and changes nothing. */
 public final class Commands {
     private final BatchState state;
-    private final Reconciliation<LiveTask> reconciliation;
+    
     private final JobQueue queue;
     private final JobCapacity capacity;
 
-    Commands(BatchState state, Reconciliation<LiveTask> reconciliation, JobQueue queue) {
+    Commands(BatchState state,  JobQueue queue) {
         this.state = state;
-        this.reconciliation = reconciliation;
+        
         this.queue = queue;
         capacity = new JobCapacity(state);
     }
@@ -184,7 +183,7 @@ public final class Commands {
     /** Ends what runs of a job; it is forgotten when all of that has ended. */
     public Optional<Refusal> remove(Turn turn, String id) {
         if (state.workflow(id).isPresent()) {
-            state.members(id).forEach(step -> cancel(turn, step));
+            state.members(id).forEach(step -> cancel(step));
             return Optional.empty();
         }
         var job = state.job(id);
@@ -216,12 +215,12 @@ public final class Commands {
             state.eraseSetAside(id).forEach(task -> turn.kill(task, Optional.empty()));
             return Optional.empty();
         }
-        cancel(turn, job.get());
+        cancel(job.get());
         return Optional.empty();
     }
 
     /** Kills the tasks of a job and starts no others, but keeps the job and its outputs. A finished job stays as it is. */
-    public Optional<Refusal> stop(Turn turn, String id) {
+    public Optional<Refusal> stop(String id) {
         var jobs = state.members(id);
         if (jobs.isEmpty()) {
             return Optional.of(noJob(id));
@@ -235,9 +234,7 @@ public final class Commands {
         }
         if (!job.over() && !job.ending()) {
             state.stopped(job, true);
-            if (reconciliation.subscribed()) {
-                job.live().forEach(turn::kill);
-            }
+            state.kill(job);
         }
         return Optional.empty();
     }
@@ -246,10 +243,8 @@ public final class Commands {
         return Refusal.of(Kind.NOT_FOUND, "Job '%.80s' does not exist.".formatted(id));
     }
 
-    private void cancel(Turn turn, Job job) {
+    private void cancel(Job job) {
         state.remove(job);
-        if (reconciliation.subscribed()) {
-            job.live().forEach(turn::kill);
-        }
+        state.kill(job);
     }
 }

@@ -78,7 +78,7 @@ final class GangLaunches implements GangLauncher {
 
     @Override
     public boolean hasRoom() {
-        return launchedChars <= JobLimits.GANG_CHARS_MAX && state.liveCount() < JobLimits.LIVE_MAX;
+        return launchedChars <= JobLimits.GANG_CHARS_MAX && state.liveCount() < state.liveMax();
     }
 
     @Override

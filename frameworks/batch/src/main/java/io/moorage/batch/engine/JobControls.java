@@ -23,12 +23,12 @@ public record JobControls(BatchState state) {
     }
 
     /** Ends all unfinished tasks as killed. They can be retried. */
-    public void kill(Turn turn, List<Job> jobs) {
+    public void kill(List<Job> jobs) {
         for (var job : jobs) {
             state.held(job, false);
             if (!job.over() && !job.ending()) {
                 state.stopped(job, true);
-                job.live().forEach(turn::kill);
+                state.kill(job);
             }
         }
     }

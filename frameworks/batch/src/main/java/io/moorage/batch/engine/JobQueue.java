@@ -6,7 +6,6 @@ import io.moorage.api.Offer;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerEvent;
-import io.moorage.batch.model.JobLimits;
 import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.launch.Alarms;
@@ -172,7 +171,7 @@ final class JobQueue {
         for (var job = pausedGangs.due(turn.now()); job.isPresent(); job = pausedGangs.due(turn.now())) {
             update(turn, job.get());
         }
-        if (room != (state.liveCount() < JobLimits.LIVE_MAX)) {
+        if (room != (state.liveCount() < state.liveMax())) {
             room = !room;
             queue.ready().stream()
                     .map(Launchable::key)

@@ -49,7 +49,7 @@ public final class Leases {
                 } else {
                     state.remove(job);
                 }
-                job.live().forEach(turn::kill);
+                state.kill(job);
             }
         }
     }

@@ -101,6 +101,7 @@ final class Steering implements EventDispatcher.Planner {
             state.takeExpired(turn.now(), EXPIRIES_PER_TURN_MAX).forEach(task -> slots.expired(turn, task));
             leases.expire(turn, EXPIRIES_PER_TURN_MAX);
         }
+        state.takeKilled().forEach(job -> reconciliation.kill(turn, job.live()));
         // The end of one job may let others begin.
         for (var touched = state.takeTouched(); !touched.isEmpty(); touched = state.takeTouched()) {
             touched.forEach(job -> conclude(turn, job));

@@ -66,7 +66,7 @@ public final class Api extends HttpApi {
                     case "status" -> new StatusRoute(engine).handle(turn, call, rest.get(0));
                     case "tasks" -> new TaskRoutes(engine).list(call, rest.get(0));
                     case "lease" -> jobs.renewLease(turn, call, rest.get(0));
-                    case "stop" -> jobs.stop(turn, call, rest.get(0));
+                    case "stop" -> jobs.stop(call, rest.get(0));
                     case "retry" -> jobs.handleRetry(turn, call, rest.get(0));
                     default -> throw unknownEndpoint();
                 };

@@ -31,7 +31,7 @@ record BatchActions(BatchEngine engine) {
                         .describedAs("Stop the active tasks, and run them again without using an attempt.")
                         .unavailableWhen((turn, id) -> unlessUnfinished(id).or(() -> restartObstacle(id))),
                 Action.kill((change, arguments) -> {
-                            controls().kill(change.turn(), jobs(change.id()));
+                            controls().kill(jobs(change.id()));
                             return Result.done("Stopping %1$s. To run its unfinished tasks: moor batch retry %1$s"
                                     .formatted(change.id()));
                         })

@@ -174,9 +174,9 @@ record JobRoutes(BatchEngine engine) {
         return Answer.json(200, JsonText.object().put("id", id).put("leaseSeconds", seconds));
     }
 
-    Response stop(Turn turn, Call call, String id) {
+    Response stop(Call call, String id) {
         requireMethod(call, "POST");
-        engine.commands().stop(turn, id).ifPresent(refusal -> {
+        engine.commands().stop(id).ifPresent(refusal -> {
             throw reject(refusal);
         });
         return Answer.message(202, "Stopping job '%s'.".formatted(id));

@@ -8,8 +8,8 @@ public final class JobLimits {
     public static final int TASKS_TOTAL_MAX = 2_000_000;
     /** Each waiting job is one demand, so this matches {@code Demand.PER_FRAMEWORK_MAX}. */
     public static final int JOBS_MAX = 10_000;
-    /** Of all jobs together: each is an object, and all of them may change in one turn. */
-    public static final int LIVE_MAX = 5_000;
+    /** Of one job, whose live tasks are visited together. All jobs together may have at least as many. */
+    public static final int CONCURRENCY_MAX = 5_000;
 
     public static final int CONCURRENCY_DEFAULT = 1_000;
     public static final int ATTEMPTS_MAX = 100;

@@ -124,12 +124,14 @@ final class AppDemand {
                 !Objects.equals(demand, demand == null ? onNewAgents.remove(id) : onNewAgents.put(id, demand));
     }
 
-    /** Keeps the places of an app that is planned only after the status update has been acknowledged. */
-    void keepPlaces(Turn turn, AppId id, int waiting) {
+    /** Keeps the places of an app that is planned only after the status update has been acknowledged. Returns whether it has any. */
+    boolean keepPlaces(Turn turn, AppId id, int waiting) {
         var places = vacancies.getOrDefault(id, List.of());
-        if (!places.isEmpty() && !surplus(places.getLast().instance())) {
+        boolean keeps = !places.isEmpty() && !surplus(places.getLast().instance());
+        if (keeps) {
             report(turn, id, Math.max(1, waiting), Optional.empty());
         }
+        return keeps;
     }
 
     private boolean surplus(Instance instance) {

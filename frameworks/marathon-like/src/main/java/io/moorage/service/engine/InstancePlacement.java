@@ -29,6 +29,7 @@ import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskCandidate;
 import io.moorage.workload.spec.TaskSpec;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,12 +91,23 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     void run(List<Launchable<AppId>> wanted) {
         wanted.forEach(waiting -> moves.unplan(waiting.key()));
-        var revocable = wanted.stream()
-                .collect(Collectors.partitioningBy(waiting ->
-                        app(waiting.key()).definition().spec().claim().revocable()));
-        LaunchTurns.groups(revocable.getOrDefault(false, List.of()), roundSize())
-                .forEach(round::place);
-        round.place(revocable.getOrDefault(true, List.of()));
+        var held = round.offers().stream()
+                .flatMap(offer -> offer.heldFor().stream())
+                .collect(Collectors.toSet());
+        var holders = new ArrayList<Launchable<AppId>>();
+        var regular = new ArrayList<Launchable<AppId>>();
+        var revocable = new ArrayList<Launchable<AppId>>();
+        for (var waiting : wanted) {
+            if (app(waiting.key()).definition().spec().claim().revocable()) {
+                revocable.add(waiting);
+            } else {
+                (held.contains(demandId(waiting.key())) ? holders : regular).add(waiting);
+            }
+        }
+        // A held offer is lost if the round is full before its app's turn.
+        round.place(holders);
+        LaunchTurns.groups(regular, roundSize()).forEach(round::place);
+        round.place(revocable);
         round.place(moves.launchable());
         round.answer();
     }

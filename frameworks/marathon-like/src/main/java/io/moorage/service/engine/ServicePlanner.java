@@ -288,8 +288,8 @@ final class ServicePlanner implements EventDispatcher.Planner {
         var later = app.filter(known -> !planAtOnce.remove(id))
                 .flatMap(known -> pacer.postponement(known, state.instanceCount(id), now));
         if (later.isPresent()) {
-            reviews.set(id, later);
-            demands.keepPlaces(turn, id, queue.count(id));
+            // The master offers a kept place at once, and gives it up if no instance waits for it.
+            reviews.set(id, demands.keepPlaces(turn, id, queue.count(id)) ? Optional.of(now) : later);
             return;
         }
         if (migrations >= MIGRATIONS_MAX) {

@@ -50,6 +50,10 @@ final class TaskNamespaces implements AutoCloseable {
                 throw new IOException("the task has changed its user namespace");
             }
             makesRoot = uid == 0;
+            // The program that drops the namespace's capabilities starts with all of them, so the task must not control its files.
+            if (makesRoot && !hasHostsSystem(root)) {
+                throw new IOException("the task is root in its own user namespace, and has its own root file system");
+            }
             return enterAs(uid, gid, root);
         }
         if (ordinary.isPresent() && !hasHostsPrograms(root)) {
@@ -96,6 +100,16 @@ final class TaskNamespaces implements AutoCloseable {
             }
         }
         throw new IOException("the task's user namespace does not map its user");
+    }
+
+    private static boolean hasHostsSystem(Path root) throws IOException {
+        for (var directory : List.of(".", "etc", "usr/bin", "usr/lib")) {
+            if (!Files.exists(root.resolve(directory))
+                    || !Files.isSameFile(root.resolve(directory), Path.of("/", directory))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean hasHostsPrograms(Path root) throws IOException {

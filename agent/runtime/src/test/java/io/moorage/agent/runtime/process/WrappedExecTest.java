@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +75,30 @@ class WrappedExecTest {
             assertThat(command.orElseThrow().info().user()).contains(user);
             sleeper.signal(9);
             ExecResult.of(sleeper);
+        } finally {
+            agent.close();
+            KeeperContainers.end(directory, agent.launched);
+        }
+    }
+
+    @Test
+    void shouldNotRunAProgramWithAllCapabilitiesFromFilesThatTheTaskCanWrite(@TempDir Path directory) throws Exception {
+        Files.setAttribute(directory, "unix:mode", 0755);
+        var config = ProcessConfig.in(directory.resolve("keeper")).with(HostUsers.named());
+        var agent = new ExtendedRuntime(
+                        directory, Await.TIMEOUT, plugins -> new ProcessContainerizer(config, List.of(), plugins))
+                .recover(List.of());
+        try {
+            var prefix = "bwrap --ro-bind / / --dev /dev --tmpfs /etc --unshare-user --uid 0 --";
+            agent.put("wrapper", launch -> launch.unchanged().withCommandPrefix(List.of(prefix.split(" ", -1))));
+            var id = agent.launch(ExtendedRuntime.shell("")
+                    .command(CommandInfo.shell("exec sleep 600", Map.of()).as(Optional.of("nobody"))));
+            long pid = agent.events.started(id).pid();
+
+            assertThatIOException()
+                    .isThrownBy(() -> agent.runtime.exec(
+                            agent.launched.getFirst(), pid, ExecResult.shell("true", Optional.empty())))
+                    .withMessageContaining("its own root file system");
         } finally {
             agent.close();
             KeeperContainers.end(directory, agent.launched);

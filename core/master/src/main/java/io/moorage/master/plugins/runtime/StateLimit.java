@@ -25,11 +25,19 @@ public record StateLimit(long maxBytes) {
     /** Covers the stored bytes, their copy in the grid, the decoded objects and a response that lists them all. */
     public static final int HEAP_PER_STORED_BYTE = 12;
 
+    private static final int BYTES_PER_TASK = 1_000;
+    private static final int TASKS_MAX = 1_000_000;
+
     private static final Set<String> ALLOWED_METHODS = Set.of("GET", "HEAD", "OPTIONS", "DELETE");
 
     public static StateLimit ofThisProcess() {
         long byHeap = (Runtime.getRuntime().maxMemory() - RESERVED_BYTES) / HEAP_PER_STORED_BYTE;
         return new StateLimit(Long.getLong(PROPERTY, Math.max(MIB, byHeap)));
+    }
+
+    /** Returns how many running tasks the heap has room for. Their records then take about half of this limit. */
+    public int tasksMax() {
+        return (int) Math.min(TASKS_MAX, maxBytes / BYTES_PER_TASK);
     }
 
     /** Returns whether plugins should delete old history. That begins below the level of the alert. */
