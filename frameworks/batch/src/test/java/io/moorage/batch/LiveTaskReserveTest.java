@@ -36,7 +36,8 @@ class LiveTaskReserveTest {
         var host = new SchedulerHost(new RoomyFactory(), 1);
         host.addAgent("a1", 1000, 1_000_000, Map.of());
         var steps = IntStream.range(0, 3)
-                .mapToObj("{'name':'s%d','command':'run','array':4000,'concurrency':4000,'cpus':0.01,'mem':1}"::formatted)
+                .mapToObj(
+                        "{'name':'s%d','command':'run','array':4000,'concurrency':4000,'cpus':0.01,'mem':1}"::formatted)
                 .collect(Collectors.joining(","));
         var created = host.request("POST", "/moorage/v1/batch", "{'id':'flow','steps':[" + steps + "]}");
         assertThat(created.status()).as(created.body().toUtf8()).isEqualTo(201);

@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 /** What users ask for. Each either changes the state, or is refused and changes nothing. */
 public final class Commands {
     private final BatchState state;
-    
+
     private final JobQueue queue;
     private final JobCapacity capacity;
 
-    Commands(BatchState state,  JobQueue queue) {
+    Commands(BatchState state, JobQueue queue) {
         this.state = state;
-        
+
         this.queue = queue;
         capacity = new JobCapacity(state);
     }

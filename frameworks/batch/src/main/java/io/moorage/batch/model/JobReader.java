@@ -40,7 +40,8 @@ public final class JobReader {
         var fields = new Cursor(withImage((ObjectNode) node, step.isPresent(), problems), problems);
         var id = readId(fields);
         var work = readWork(fields, step.isPresent());
-        int concurrency = fields.integer("concurrency", 1, JobLimits.CONCURRENCY_MAX).orElse(JobLimits.CONCURRENCY_DEFAULT);
+        int concurrency =
+                fields.integer("concurrency", 1, JobLimits.CONCURRENCY_MAX).orElse(JobLimits.CONCURRENCY_DEFAULT);
         var spec = new BatchSpecReader(parameters).read(fields);
         var timeout = fields.integer("timeoutSeconds", 1, JobLimits.SECONDS_MAX);
         var retry = readRetry(fields);

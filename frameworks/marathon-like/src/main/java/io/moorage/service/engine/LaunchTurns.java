@@ -31,7 +31,7 @@ final class LaunchTurns {
     /** Returns the order for these numbers of waiting instances. Without a backlog, all apps are equal. */
     Comparator<Launchable<AppId>> order(Collection<Integer> waiting) {
         return waiting.stream().mapToLong(Integer::longValue).sum() <= TURN_LAUNCHES
-                ? (one, other) -> 0
+                ? Comparator.comparingInt(any -> 0)
                 : Comparator.<Launchable<AppId>>comparingLong(ready -> servedAt.getOrDefault(ready.key(), 0L))
                         .thenComparingInt(Launchable::count);
     }

@@ -50,8 +50,8 @@ final class PlanPacer {
         }
         if (cause == Cause.BURST && instances > SMALL_MAX) {
             // The clock may have been set back.
-            boolean pauses = before != null && !now.isBefore(before.at);
-            return Optional.of(pauses ? latest(now, before.at.plus(before.pause)) : now);
+            return Optional.of(
+                    before == null || now.isBefore(before.at) ? now : latest(now, before.at.plus(before.pause)));
         }
         return Optional.of(now).filter(any -> visited >= TURN_INSTANCES_MAX);
     }

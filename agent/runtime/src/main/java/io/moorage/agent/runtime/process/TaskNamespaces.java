@@ -50,7 +50,8 @@ final class TaskNamespaces implements AutoCloseable {
                 throw new IOException("the task has changed its user namespace");
             }
             makesRoot = uid == 0;
-            // The program that drops the namespace's capabilities starts with all of them, so the task must not control its files.
+            // The program that drops the namespace's capabilities starts with all of them, so the task must not control
+            // its files.
             if (makesRoot && !hasHostsSystem(root)) {
                 throw new IOException("the task is root in its own user namespace, and has its own root file system");
             }
