@@ -15,16 +15,31 @@ public final class NativeHandshakes extends Provider {
     private static boolean installed;
 
     NativeHandshakes() {
-        super("MoorageHandshakes", "1", "Native elliptic curves");
-        delegate("Signature", "SHA256withECDSA");
-        delegate("KeyPairGenerator", "EC");
+        this(true);
     }
 
-    public static synchronized void install() {
+    private NativeHandshakes(boolean generatesKeys) {
+        super("MoorageHandshakes", "1", "Native elliptic curves");
+        delegate("Signature", "SHA256withECDSA");
+        if (generatesKeys) {
+            delegate("KeyPairGenerator", "EC");
+        }
+    }
+
+    public static void install() {
+        install(true);
+    }
+
+    private static synchronized void install(boolean generatesKeys) {
         if (!installed) {
             installed = true;
-            Security.insertProviderAt(new NativeHandshakes(), 1);
+            Security.insertProviderAt(new NativeHandshakes(generatesKeys), 1);
         }
+    }
+
+    /** For a server, whose own keys stay the JDK's. It blocks to load the library first, so that no handshake waits for that. */
+    public static void loadAndInstall() {
+        NativeCrypto.loadQuietly().ifPresent(library -> install(false));
     }
 
     private void delegate(String type, String algorithm) {

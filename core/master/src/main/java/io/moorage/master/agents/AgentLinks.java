@@ -9,6 +9,7 @@ import io.moorage.link.previous.PreviousDefaults;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.measurements.UsageTable;
 import io.moorage.master.secrets.SecretResolver;
+import io.moorage.trust.NativeHandshakes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ServerWebSocket;
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
 public final class AgentLinks {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLinks.class);
     private static final long USAGE_EXPIRY_MILLIS = 30_000;
+
+    /** From this many connections, faster handshakes are worth the memory of a native library. */
+    private static final int MANY_LINKS = 100;
 
     private final Vertx vertx;
     private final MasterLoop loop;
@@ -175,6 +179,9 @@ public final class AgentLinks {
             return;
         }
         long number = numbers.incrementAndGet();
+        if (number == MANY_LINKS && identity.isPresent()) {
+            Thread.ofPlatform().daemon().name("native-crypto").start(NativeHandshakes::loadAndInstall);
+        }
         var session = new AgentSession(number, now.get(), socket, identity, this);
         sessions.put(number, session);
         session.start();

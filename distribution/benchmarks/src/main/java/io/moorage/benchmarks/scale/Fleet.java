@@ -6,6 +6,8 @@ import io.moorage.benchmarks.cluster.Endpoint;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.link.Capabilities;
 import io.moorage.link.LinkProtocol;
+import io.moorage.trust.NativeCrypto;
+import io.moorage.trust.NativeHandshakes;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.WebSocketClient;
@@ -41,6 +43,9 @@ final class Fleet implements AutoCloseable {
     Fleet(List<Endpoint> masters, Report report) {
         this.report = report;
         this.masters = masters;
+        // Real agents have CPUs of their own, so these should take as little as they can from the masters.
+        NativeCrypto.install();
+        NativeHandshakes.loadAndInstall();
         var options = new WebSocketClientOptions()
                 .setConnectTimeout(5_000)
                 .setMaxConnections(Integer.MAX_VALUE)
