@@ -94,7 +94,7 @@ public final class ScaleBenchmark {
     }
 
     private void start() throws IOException, InterruptedException {
-        report.put("tasks", shape.tasks());
+        report.put("tasks", (double) shape.tasks());
         if (shape.tasks() == 0) {
             return;
         }
@@ -264,7 +264,7 @@ public final class ScaleBenchmark {
         var lost = fleet.agents().subList(0, shape.agents() / 10);
         lost.forEach(SimulatedAgent::lose);
         await("disconnected agents", () -> shape.agents() - fleet.connected.get(), lost.size());
-        report.put("lostTasks", running - fleet.running.get());
+        report.put("lostTasks", (double) (running - fleet.running.get()));
         long start = System.nanoTime();
         lost.parallelStream()
                 .forEach(agent -> leader.client()
