@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** License seats, with real processes on three agents. */
 @Tag("gate")
@@ -22,7 +23,7 @@ class ClusterResourceEndToEndTest {
              "cpus": 0.01, "mem": 16, "resources": {"%s": %d}}""";
 
     @Test
-    void shouldNeverLetTwoHundredTasksHoldMoreThanTwentySeats() throws IOException {
+    void shouldNeverLetTwoHundredTasksHoldMoreThanTwentySeats(@TempDir Path directory) throws IOException {
         try (var cluster = new LocalCluster("batch").start("--agents", "3")) {
             var api = cluster.api();
             cluster.run("resource", "set", "seats", Integer.toString(SEATS));
@@ -47,11 +48,17 @@ class ClusterResourceEndToEndTest {
             assertThat(mostAtOnce(outputs)).isEqualTo(SEATS);
             assertThat(cluster.run("resource", "list")).containsPattern("seats +20 +0");
 
+            var file = Files.writeString(
+                    directory.resolve("one.yaml"),
+                    "{moorage: 1, kind: job, id: one, command: 'true', cpus: 0.01, mem: 16MiB, resources: {seats: 1}}");
+            assertThat(cluster.run("run", file.toString())).contains("succeeded");
+
             api.post("/moorage/v1/batch", JOB.formatted("greedy", 1, "seats", SEATS + 1));
             cluster.await(
                     "the wait is explained",
                     () -> cluster.run("explain", "greedy")
                             .contains("cluster resource 'seats' has 0 of 20 in use, and the task needs 21"));
+            assertThat(cluster.run("explain", "greedy")).doesNotContain("offers 0 seats");
         }
     }
 

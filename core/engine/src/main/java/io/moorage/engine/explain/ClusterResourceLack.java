@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Explains why a task cannot get the cluster resources that it needs, whatever the agent. */
-final class ClusterResourceLack {
+public final class ClusterResourceLack {
     static final String NAME = "cluster-resource";
 
     private ClusterResourceLack() {}
 
     /** Returns the reason for the first resource that is lacking. Offers do not count, because they soon end. */
-    static Optional<String> of(ClusterState state, Role role, Resources wanted) {
+    public static Optional<String> of(ClusterState state, Role role, Resources wanted) {
         return state.decided().clusterResources().within(wanted).byName().keySet().stream()
                 .flatMap(name -> inUse(state, name, wanted.thousandths(name))
                         .or(() -> quota(state, role, name, wanted.thousandths(name)))

@@ -169,15 +169,15 @@ class AddressFeedTest {
         IntStream.range(0, 39).forEach(i -> agent("other" + i));
         var first = new ServiceAddresses("/first", new Role("shop"), List.of(), List.of());
         var second = new ServiceAddresses("/second", new Role("shop"), List.of(), List.of());
-        publish(shop, true);
+        publish(shop, true, WEB);
 
         publish(shop, false, first);
-        assertKnown();
+        assertKnown(WEB);
         scene.advance(AddressFeed.PER_AGENT_UNHURRIED.multipliedBy(40));
-        assertKnown(first);
+        assertKnown(WEB, first);
 
         publish(shop, false, second, DB);
-        assertKnown(first, second, DB);
+        assertKnown(WEB, first, second, DB);
     }
 
     @Test

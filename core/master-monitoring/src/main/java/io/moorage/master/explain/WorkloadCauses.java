@@ -5,6 +5,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.machine.SupplyNote;
+import io.moorage.engine.explain.ClusterResourceLack;
 import io.moorage.engine.explain.ReclaimDelays;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.RestoreHold;
@@ -107,12 +108,11 @@ public final class WorkloadCauses {
         if (!waiting.claim().revocable() || waiting.missesOtherNeed()) {
             return waiting.evicted().map(sentence -> new Cause(Cause.Type.SHARING, sentence, ""));
         }
-        var task = new TreeMap<String, Scalar>();
-        waiting.task().forEach((name, thousandths) -> task.put(name, new Scalar(thousandths)));
+        var task = task(waiting);
         return state.decided().agents().keySet().stream()
                 .filter(id -> waiting.constraints().isEmpty() || id.value().equals(waiting.missAgent()))
                 .flatMap(id -> state.agent(id).stream())
-                .flatMap(agent -> ReclaimDelays.of(agent, Resources.of(task))
+                .flatMap(agent -> ReclaimDelays.of(agent, task)
                         .flatMap(ReclaimDelays::text)
                         .map(text -> names.rewrite(
                                 "Agent '%s' %s.".formatted(agent.id().value(), text)))
@@ -143,8 +143,8 @@ public final class WorkloadCauses {
         if (report.demands().isEmpty() && NAMED_VOLUME.matcher(report.message()).lookingAt()) {
             return List.of();
         }
-        return quotas
-                .find(waiting, report.row().path("alternativeFix").asText())
+        return clusterResource(waiting, report.role())
+                .or(() -> quotas.find(waiting, report.row().path("alternativeFix").asText()))
                 .or(() -> waiting.overdue() && waiting.volumeAgents().isEmpty()
                         ? agents.ofCapacity(
                                 waiting,
@@ -158,6 +158,20 @@ public final class WorkloadCauses {
                 .toList();
     }
 
+    private Optional<Cause> clusterResource(WaitingTasks waiting, Role role) {
+        return ClusterResourceLack.of(state, role, task(waiting))
+                .map(reason -> new Cause(
+                        Cause.Type.QUOTA,
+                        "No task can start, because " + reason + ".",
+                        "See 'moor resource list' and 'moor quota'."));
+    }
+
+    private static Resources task(WaitingTasks waiting) {
+        var task = new TreeMap<String, Scalar>();
+        waiting.task().forEach((name, thousandths) -> task.put(name, new Scalar(thousandths)));
+        return Resources.of(task);
+    }
+
     /** Returns the scheduler's message, unless it only describes the symptom of another cause. */
     private Optional<Cause> own(Report report, Optional<WaitingTasks> waiting, List<Cause> placement) {
         var message = names.rewrite(report.message());
@@ -169,6 +183,7 @@ public final class WorkloadCauses {
         }
         if (!placement.isEmpty()
                 && waiting.filter(known -> addsInformation(known, placement.getFirst()))
+                        .filter(known -> clusterResource(known, report.role()).isEmpty())
                         .isEmpty()) {
             return Optional.empty();
         }

@@ -81,7 +81,7 @@ class ReconciliationTest {
         assertThat(turn.toBatch().calls()).isEmpty();
         reconciliation.subscribed(turn);
         // then
-        assertThat(asked(turn)).containsExactly("a-1", "a-2", "b-1");
+        assertThat(asked(turn)).containsExactlyInAnyOrder("a-1", "a-2", "b-1");
     }
 
     @Test

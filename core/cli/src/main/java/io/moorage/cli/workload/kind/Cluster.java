@@ -17,13 +17,20 @@ import io.moorage.codec.ResourceJsonReader;
 import io.moorage.workload.offer.RoleClaim;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The agents as {@code /moorage/v1/state} shows them, whether a node pool can add more, and what would fit. */
-public record Cluster(List<Agent> agents, boolean renting) {
+/**
+ * The agents as {@code /moorage/v1/state} shows them, whether a node pool can add more, and what would fit.
+ *
+ * @param shared reads the totals of the resources that belong to no agent
+ */
+public record Cluster(List<Agent> agents, boolean renting, Supplier<Map<String, Double>> shared) {
 
     /**
      * What an agent has and what is in use.
@@ -82,7 +89,14 @@ public record Cluster(List<Agent> agents, boolean renting) {
                                 agent.path("used"),
                                 kinds.getOrDefault(agent.path("id").asText(), Resources.NONE)))
                         .toList(),
-                known.ok() && known.json().path("renting").asBoolean());
+                known.ok() && known.json().path("renting").asBoolean(),
+                () -> master.get("/moorage/v1/cluster-resources")
+                        .json()
+                        .path("resources")
+                        .valueStream()
+                        .collect(Collectors.toMap(
+                                one -> one.path("name").asText(),
+                                one -> one.path("total").asDouble())));
     }
 
     /** Is empty during a failover, which must not fail an accepted workload. */
@@ -153,7 +167,16 @@ public record Cluster(List<Agent> agents, boolean renting) {
         if (agents.isEmpty()) {
             return Optional.of("No agents are registered.");
         }
-        var wanted = TaskResources.of(app).amounts();
+        var wanted = new LinkedHashMap<>(TaskResources.of(app).amounts());
+        if (!TaskResources.BUILT_IN.containsAll(wanted.keySet())) {
+            for (var total : shared.get().entrySet()) {
+                var needed = wanted.remove(total.getKey());
+                if (needed != null && needed > total.getValue()) {
+                    return Optional.of("One instance needs %s, and the whole cluster has %s."
+                            .formatted(words(total.getKey(), needed), Words.number(total.getValue())));
+                }
+            }
+        }
         var reasons = new ArrayList<String>();
         for (Agent agent : agents) {
             Optional<String> reason = wanted.keySet().stream()
