@@ -144,7 +144,8 @@ public final class WorkloadCauses {
             return List.of();
         }
         return clusterResource(waiting, report.role())
-                .or(() -> quotas.find(waiting, report.row().path("alternativeFix").asText()))
+                .or(() ->
+                        quotas.find(waiting, report.row().path("alternativeFix").asText()))
                 .or(() -> waiting.overdue() && waiting.volumeAgents().isEmpty()
                         ? agents.ofCapacity(
                                 waiting,
