@@ -169,7 +169,8 @@ class AddressFeedTest {
         IntStream.range(0, 39).forEach(i -> agent("other" + i));
         var first = new ServiceAddresses("/first", new Role("shop"), List.of(), List.of());
         var second = new ServiceAddresses("/second", new Role("shop"), List.of(), List.of());
-        publish(shop, true, WEB);
+        publish(shop, true);
+        publish(shop, false, WEB);
 
         publish(shop, false, first);
         assertKnown(WEB);

@@ -44,7 +44,8 @@ final class ProcessExec implements ExecProcess {
             Map<String, String> secrets,
             ExecRequest request)
             throws IOException {
-        var task = ConfinedProcess.inNamespacesBelow(pid, ContainerStart.argv(container.task()));
+        boolean hasCommand = !container.task().command().value().isEmpty();
+        var task = ConfinedProcess.inNamespacesBelow(pid, hasCommand ? ContainerStart.argv(container.task()) : List.of());
         marker = ExecMarker.create(container);
         child = new AttachedChild(request.terminal().isPresent());
         try {
