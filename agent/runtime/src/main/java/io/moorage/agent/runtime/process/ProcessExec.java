@@ -45,7 +45,8 @@ final class ProcessExec implements ExecProcess {
             ExecRequest request)
             throws IOException {
         boolean hasCommand = !container.task().command().value().isEmpty();
-        var task = ConfinedProcess.inNamespacesBelow(pid, hasCommand ? ContainerStart.argv(container.task()) : List.of());
+        var task =
+                ConfinedProcess.inNamespacesBelow(pid, hasCommand ? ContainerStart.argv(container.task()) : List.of());
         marker = ExecMarker.create(container);
         child = new AttachedChild(request.terminal().isPresent());
         try {
