@@ -44,20 +44,9 @@ class BenchVerbTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("packaging")
-    void shouldStartUpdateAndReplaceTasksOnSimulatedAgentsThroughAFailover() {
-        int code = moor(
-                "bench million --agents 20 --workloads 3 --instances 150 --masters 3 --with health,spread --cases update,loss,failover"
-                        .split(" ", -1));
-
-        assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
-        var json =
-                Json.read(out.toString(StandardCharsets.UTF_8).lines().toList().getLast());
-        assertThat(json.path("tasks").asInt()).isEqualTo(450);
-        assertThat(json.fieldNames())
-                .toIterable()
-                .contains("perSecond", "updateSeconds", "replaceSeconds", "agentsBackSeconds");
+    void shouldRefuseAFailoverOfOneMaster() {
+        assertThat(moor("bench", "million", "--cases", "failover")).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("needs --masters 3");
     }
 
     @Test

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -32,6 +33,7 @@ import javax.net.ssl.TrustManager;
 /** The secret and the token of a benchmark's cluster, and a home directory that keeps them apart from the user's. */
 final class ClusterAccess {
     private static final Duration TOKEN_LIFE = Duration.ofDays(1);
+    private static final Duration ELECTION_MAX = Duration.ofSeconds(30);
 
     private final Invocation invocation;
     private final Path secret;
@@ -97,7 +99,14 @@ final class ClusterAccess {
                 .with(new TokenApi.TokenRequest(
                         "bench", TOKEN_LIFE.toSeconds(), Optional.empty(), Optional.empty(), Optional.of(true)));
         var owner = anonymous(port).bearing(OwnerToken.of(secret, invocation));
-        var created = request.read(owner.send(request).orFail("Cannot create a token.", "Run the benchmark again."));
+        var answer = owner.send(request);
+        // A master of several is ready before the elected one takes writes.
+        for (long start = System.nanoTime();
+                answer.unavailable() && System.nanoTime() - start < ELECTION_MAX.toNanos();
+                answer = owner.send(request)) {
+            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+        }
+        var created = request.read(answer.orFail("Cannot create a token.", "Run the benchmark again."));
         token = Optional.of(created.token());
         // Saved for the whole cluster, because a restart changes the port.
         Credential.save(MasterSearch.find(Optional.of(owner.address().url()), invocation), created.token(), invocation);
