@@ -283,7 +283,7 @@ class RunEndToEndTest {
 
         up.await(
                 "the explanation",
-                () -> Terminal.at(up).run("explain", id).output().contains("offers 0 fpga, but the task needs 2"));
+                () -> Terminal.at(up).run("explain", id).output().contains("resource 'fpga' has 0 of 0 in use"));
         assertThat(Terminal.at(up).run("describe", id).output()).contains("1 gpus, 2 fpga");
     }
 
