@@ -15,6 +15,7 @@
 #          With C1's small default code cache, up would run a full collection during its first launch.
 # rehearse In addition to those of bench. A replay has so much hot code that, with full inlining, C2 compiles for minutes.
 # small    A master with one or two CPUs. There, C2 and its profiling double the CPU time of a burst on a new leader.
+# large    A master that was given a heap of 4 GiB or more. With so many tasks, C2 pays off on any host, and so do huge pages.
 # cli      Every other command but bench and rehearse. It compiles only hot methods, chiefly the arithmetic of TLS. At exit, it does
 #          not wait 300 ms for a thread that reads events. A small young generation keeps a transfer from touching much memory.
 JVM_FLAG_TABLE='
@@ -35,6 +36,7 @@ agent    21   -XX:NewSize=16m -XX:SurvivorRatio=4
 master   21   -XX:+UseG1GC -XX:MaxGCPauseMillis=50
 small    21   -XX:TieredStopAtLevel=1
 small    21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
+large    21   -XX:+UseTransparentHugePages
 proxy    21   -XX:+UseSerialGC -Xms32m
 cli      21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:MaxNewSize=32m
 cli      21   -XX:Tier3InvocationThreshold=1500 -XX:Tier3MinInvocationThreshold=750 -XX:Tier3CompileThreshold=6000
@@ -52,6 +54,7 @@ add_jvm_flags() {
   if [ "$command" = master ]; then
     # nproc would print these limits of OpenMP instead.
     case $(OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc 2>/dev/null) in 1 | 2) size=small ;; esac
+    [[ ! ${MOOR_JAVA_OPTS:-} =~ -Xmx([4-9]|[1-9][0-9]+)[gG] ]] || size=large
   fi
   while read -r selector from rest; do
     case $selector in all | "$group" | "$kind" | "$size") ;; *) continue ;; esac

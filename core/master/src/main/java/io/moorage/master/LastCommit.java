@@ -100,9 +100,9 @@ public final class LastCommit implements AutoCloseable {
             }
 
             @Override
-            public void writeTo(OutputStream out) throws IOException {
-                image.writeTo(out);
-            }
+            public Snapshot snapshot() {
+return image.snapshot();
+}
 
             @Override
             public void readFrom(InputStream in) throws IOException {

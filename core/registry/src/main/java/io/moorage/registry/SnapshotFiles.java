@@ -50,11 +50,10 @@ final class SnapshotFiles {
         return Optional.ofNullable(storage.loadLatestSnapshot());
     }
 
-    void write(TermIndex at, CommandId lastCommand, CommittedImage image) throws IOException {
-        var file = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
-        var temporary = file.resolveSibling(file.getFileName() + ".tmp");
+    /** Writes a snapshot under a temporary name, and returns its checksum. May be called on any thread. */
+MD5Hash write(TermIndex at, CommandId lastCommand, CommittedImage.Snapshot image) throws IOException {
         var md5 = MD5FileUtil.newMD5();
-        try (var sink = new FileOutputStream(temporary.toFile());
+        try (var sink = new FileOutputStream(temporary(at).toFile());
                 var out = new DataOutputStream(
                         new BufferedOutputStream(new DigestOutputStream(sink, md5), BUFFER_BYTES))) {
             out.writeInt(MAGIC);
@@ -65,14 +64,23 @@ final class SnapshotFiles {
             out.flush();
             sink.getFD().sync();
         }
-        var hash = MD5Hash.newInstance(md5.digest());
+        return MD5Hash.newInstance(md5.digest());
+}
+
+/** Makes a written snapshot the latest. */
+void keep(TermIndex at, MD5Hash hash) throws IOException {
+var file = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
         MD5FileUtil.saveMD5File(file.toFile(), hash);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporary(at), file, StandardCopyOption.ATOMIC_MOVE);
         Directories.force(dir);
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file, hash), at.getTerm(), at.getIndex()));
     }
 
-    /** The id of the last command in it. */
+    private Path temporary(TermIndex at) {
+return Path.of(storage.getSnapshotFile(at.getTerm(), at.getIndex()) + ".tmp");
+}
+
+/** The id of the last command in it. */
     CommandId read(SingleFileSnapshotInfo snapshot, CommittedImage image) throws IOException {
         var file = snapshot.getFile().getPath();
         verify(file, snapshot.getFile().getFileDigest());

@@ -1,5 +1,10 @@
 package io.moorage.registry;
 
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import io.moorage.engine.registry.AppendResult;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -57,14 +62,47 @@ class RaftRegistryShutdownTest {
         assertThatThrownBy(() -> DirectoryLock.take(dir)).isInstanceOf(IOException.class);
     }
 
-    private record Snapshotting(Runnable write) implements CommittedImage {
+    @Test
+void shouldCommitWhileASnapshotIsWrittenAndKeepItAfterwards() throws Exception {
+// given
+var disk = new Semaphore(0);
+try (var registry = new RaftRegistry(RegistryFolder.alone(dir).snapshotAfter(1_000_000, 1_000))) {
+registry.start(new Snapshotting(disk::acquireUninterruptibly), listener);
+Await.until("the member leads", listener::leads);
+append(registry, 2_000);
+Await.until("the snapshot waits for the disk", disk::hasQueuedThreads);
+
+// when
+append(registry, 1);
+disk.release();
+
+// then
+Await.until("the snapshot is kept", this::hasSnapshot);
+}
+}
+
+private boolean hasSnapshot() {
+try (var files = Files.walk(dir)) {
+return files.anyMatch(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"));
+} catch (IOException | UncheckedIOException renamed) {
+return false;
+}
+}
+
+private void append(RaftRegistry registry, int bytes) throws Exception {
+var result = new CompletableFuture<AppendResult>();
+registry.append(listener.epoch().orElseThrow(), new byte[bytes], result::complete);
+assertThat(result.get(60, TimeUnit.SECONDS)).isInstanceOf(AppendResult.Committed.class);
+}
+
+private record Snapshotting(Runnable write) implements CommittedImage {
         @Override
         public void apply(long index, Epoch epoch, byte[] command) {}
 
         @Override
-        public void writeTo(OutputStream out) {
-            write.run();
-        }
+        public Snapshot snapshot() {
+return out -> write.run();
+}
 
         @Override
         public void readFrom(InputStream in) {}

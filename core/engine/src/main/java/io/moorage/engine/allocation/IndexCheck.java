@@ -1,5 +1,6 @@
 package io.moorage.engine.allocation;
 
+import io.moorage.engine.state.LiveTask;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -40,8 +41,11 @@ final class IndexCheck {
     private void agents() {
         var total = index.dimensions().vector(index.accounts().ofCluster());
         for (var agent : state.agents()) {
-            int slot = index.agents().slot(agent.id());
-            var offers = state.live().offers().all().stream()
+            if (agent.endingTasks() != agent.tasks().values().stream().filter(LiveTask::ending).count()) {
+problems.add("'%s' counts %d ending tasks.".formatted(agent.id().value(), agent.endingTasks()));
+}
+int slot = index.agents().slot(agent.id());
+var offers = state.live().offers().all().stream()
                     .filter(offer -> offer.agentId().equals(agent.id()))
                     .toList();
             if (!index.offersOf(state, agent.id()).equals(offers)) {

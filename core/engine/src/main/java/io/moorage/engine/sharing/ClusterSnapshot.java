@@ -1,5 +1,6 @@
 package io.moorage.engine.sharing;
 
+import java.util.stream.Stream;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.FaultDomain;
@@ -100,6 +101,8 @@ final class ClusterSnapshot {
         axes = new Axes(agents);
         var free = axes.zero();
         var most = axes.zero();
+var withStopRequests = Stream.concat(view.decided().killIntents().keySet().stream(), asked.stream())
+.flatMap(key -> view.task(key).stream()).map(LiveTask::agentId).collect(Collectors.toSet());
         for (var agent : agents) {
             var taken = unavailable.apply(agent);
             var space = new AgentSpace(agent, spaces.size(), agent.unused().minusUpTo(taken), axes);
@@ -117,11 +120,9 @@ final class ClusterSnapshot {
             free = Vectors.plus(free, space.free);
             most = Vectors.plus(most, Vectors.minus(axes.regular(agent.unused()), most));
             tasks += agent.tasks().size();
-            for (var task : agent.tasks().values()) {
-                if (isLeaving(task)) {
-                    addLeaving(task, space);
-                }
-            }
+            if (agent.endingTasks() > 0 || withStopRequests.contains(agent.id()) || !brokenGroups.isEmpty()) {
+agent.tasks().values().stream().filter(this::isLeaving).forEach(task -> addLeaving(task, space));
+}
         }
         inAgentOrder = List.copyOf(spaces);
         mostFree = most;

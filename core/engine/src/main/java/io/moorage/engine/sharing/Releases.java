@@ -187,9 +187,7 @@ final class Releases {
     }
 
     static boolean isStopping(View view, LiveTask task) {
-        return task.latest().terminal()
-                || task.latest() == TaskState.TASK_KILLING
-                || (!view.decided().killIntents().isEmpty()
+        return task.ending() || (!view.decided().killIntents().isEmpty()
                         && view.decided().killIntents().containsKey(task.key()));
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.engine.state;
 
+import java.util.Collection;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
@@ -26,6 +27,7 @@ import org.pcollections.PMap;
  * @param disconnectedAt when it was last heard of; present while its link is closed: it is not offered then
  * @param agentVersion its own count of changes of its resources; launches name it
  * @param tasks all that run or end there and are not forgotten yet
+ * @param endingTasks how many of those are {@link LiveTask#ending}
  * @param used the sum of its tasks that are not terminal
  * @param estimate the latest one that the agent sent to this leader
  * @param disk the latest account; absent until the agent has sent one
@@ -40,6 +42,7 @@ public record LiveAgent(
         Optional<Instant> disconnectedAt,
         long agentVersion,
         PMap<TaskKey, LiveTask> tasks,
+ int endingTasks,
         PMap<ExecutorKey, RunningExecutor> executors,
         Resources used,
         ReclaimEstimate estimate,
@@ -131,4 +134,8 @@ public record LiveAgent(
                         .filter(executor -> executor.frameworkId().equals(frameworkId))
                         .toList();
     }
+
+static int countEnding(Collection<LiveTask> tasks) {
+return (int) tasks.stream().filter(LiveTask::ending).count();
+}
 }

@@ -66,10 +66,7 @@ final class LiveDraft {
                 change.session(),
                 Optional.empty(),
                 change.agentVersion(),
-                HashTreePMap.empty(),
-                HashTreePMap.empty(),
-                Resources.NONE,
-                ReclaimEstimate.UNREPORTED,
+                HashTreePMap.empty(), 0, HashTreePMap.empty(), Resources.NONE, ReclaimEstimate.UNREPORTED,
                 disk,
                 Optional.empty(),
                 0));
@@ -132,9 +129,7 @@ final class LiveDraft {
     /** Tasks of one agent and framework, and what they hold together. */
     void addTasks(AgentId agentId, FrameworkId frameworkId, List<LiveTask> tasks, Resources held) {
         agent(agentId, agent -> {
-            for (var task : tasks) {
-                agent.tasks = agent.tasks.plus(task.key(), task);
-            }
+            tasks.forEach(task -> agent.setTask(task.key(), Optional.of(task)));
             agent.used = agent.used.plus(held);
         });
         framework(frameworkId, framework -> {
@@ -154,7 +149,7 @@ final class LiveDraft {
         }
         var draft = new AgentDraft(agent.get());
         var changed = change.apply(draft, task.get());
-        draft.tasks = changed.isPresent() ? draft.tasks.plus(task.get().key(), changed.get()) : draft.tasks.minus(key);
+        draft.setTask(task.get().key(), changed);
         putAgent(draft.build());
     }
 
@@ -172,7 +167,8 @@ final class LiveDraft {
         private final LiveAgent agent;
         AgentInfo info;
         Optional<Instant> disconnectedAt;
-        PMap<TaskKey, LiveTask> tasks;
+        private PMap<TaskKey, LiveTask> tasks;
+private int endingTasks;
         PMap<ExecutorKey, RunningExecutor> executors;
         Resources used;
         ReclaimEstimate estimate;
@@ -185,6 +181,7 @@ final class LiveDraft {
             info = agent.info();
             disconnectedAt = agent.disconnectedAt();
             tasks = agent.tasks();
+endingTasks = agent.endingTasks();
             executors = agent.executors();
             used = agent.used();
             estimate = agent.estimate();
@@ -193,16 +190,20 @@ final class LiveDraft {
             volumeDiskMib = agent.volumeDiskMib();
         }
 
-        LiveAgent build() {
+        void setTask(TaskKey key, Optional<LiveTask> task) {
+var before = tasks.get(key);
+endingTasks += (task.filter(LiveTask::ending).isPresent() ? 1 : 0) - (before != null && before.ending() ? 1 : 0);
+tasks = task.isPresent() ? tasks.plus(key, task.get()) : tasks.minus(key);
+}
+
+LiveAgent build() {
             return new LiveAgent(
                     agent.id(),
                     agent.slot(),
                     info,
                     agent.session(),
                     disconnectedAt,
-                    agent.agentVersion(),
-                    tasks,
-                    executors,
+                    agent.agentVersion(), tasks, endingTasks, executors,
                     used,
                     estimate,
                     disk,

@@ -38,7 +38,12 @@ public record LiveTask(
         return Math.max(0, Duration.between(runningSince.orElse(now), now).toMillis());
     }
 
-    /** Returns whether the task only serves the agent's other tasks, as a log shipper does. */
+    /** Returns whether its agent is killing it, or it has terminated. */
+public boolean ending() {
+return latest.terminal() || latest == TaskState.TASK_KILLING;
+}
+
+/** Returns whether the task only serves the agent's other tasks, as a log shipper does. */
     public boolean auxiliary() {
         return "true".equals(info.labels().get(DrainConfig.LAST_LABEL));
     }

@@ -64,9 +64,10 @@ public final class DecidedImage implements CommittedImage {
     }
 
     @Override
-    public void writeTo(OutputStream out) throws IOException {
-        CommandFraming.write(SnapshotChunks.split(changesOf(decided)), codec::encode, out);
-    }
+    public Snapshot snapshot() {
+var now = decided;
+return out -> CommandFraming.write(SnapshotChunks.split(changesOf(now)), codec::encode, out);
+}
 
     @Override
     public void readFrom(InputStream in) throws IOException {

@@ -177,7 +177,7 @@ class DecidedImageTest {
 
     private static byte[] snapshot(DecidedImage image) throws IOException {
         var out = new ByteArrayOutputStream();
-        image.writeTo(out);
+        image.snapshot().writeTo(out);
         return out.toByteArray();
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master.grid;
 
+import java.util.function.BooleanSupplier;
 import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.codec.CodecException;
 import io.moorage.engine.turn.Released;
@@ -57,7 +58,10 @@ public final class MasterGrid implements AutoCloseable {
      */
     static final Duration BEHIND_APART = Duration.ofSeconds(1);
 
-    private final Optional<GridStarter> starter;
+    /** More changes than this in one write are a burst. */
+private static final int UNREAD_WEIGHT_MAX = 250;
+
+private final Optional<GridStarter> starter;
     private final RingBounds bounds;
     private final Attachment.Source attachments;
     private final LongSupplier nanoTime;
@@ -65,6 +69,7 @@ public final class MasterGrid implements AutoCloseable {
     private final ScheduledThreadPoolExecutor thread;
     private volatile Phase phase;
     private volatile boolean alone;
+private volatile BooleanSupplier streamsOpen = () -> true;
     private volatile String reason = "";
     private volatile long writtenNanos = System.nanoTime();
 
@@ -73,7 +78,8 @@ public final class MasterGrid implements AutoCloseable {
     private @Nullable TermWriter writer;
     private @Nullable Handed newest;
     private @Nullable FollowerCopy follower;
-    private long followedTerm;
+    private boolean skipped;
+private long followedTerm;
     private long behindNanos;
     private final StallDetector stalls = new StallDetector();
     private Duration retry = RETRY.first();
@@ -100,7 +106,12 @@ public final class MasterGrid implements AutoCloseable {
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
-    /** On the loop: a turn is released. */
+    /** Lets a single master leave bursts out of its ring while no event stream is open. A stream that resumes then gets a new snapshot. */
+public void skipBurstsUnless(BooleanSupplier anyStreamOpen) {
+streamsOpen = anyStreamOpen;
+}
+
+/** On the loop: a turn is released. */
     public void released(long term, long commandBefore, Released released) {
         if (phase == Phase.OFF) {
             return;
@@ -225,7 +236,13 @@ public final class MasterGrid implements AutoCloseable {
         }
         writtenNanos = System.nanoTime();
         var taken = handover.take();
-        boolean lost = taken.lost();
+if (alone && !streamsOpen.getAsBoolean() && taken.turns().stream().mapToInt(Handed::weight).sum() > UNREAD_WEIGHT_MAX) {
+newest = taken.turns().getLast();
+skipped = true;
+return;
+}
+boolean lost = taken.lost() || skipped;
+skipped &= taken.turns().isEmpty();
         var same = new ArrayList<Handed>();
         for (var handed : taken.turns()) {
             if (handed.term() < followedTerm) {

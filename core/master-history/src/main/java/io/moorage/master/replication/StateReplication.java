@@ -64,7 +64,8 @@ public final class StateReplication implements FollowerCopy.Listener, Feature {
                 config.gridPort() == 0 ? Optional.empty() : Optional.of(members),
                 limits.ring(),
                 cut -> HistoryPages.of(clusterHistory, cut));
-        reads = new StandbyReads(vertx, peers, loop, events);
+        grid.skipBurstsUnless(() -> events.followers() > 0);
+reads = new StandbyReads(vertx, peers, loop, events);
     }
 
     public EventRing events() {

@@ -1,5 +1,7 @@
 package io.moorage.master.taskhistory;
 
+import java.util.stream.Collectors;
+import java.time.Duration;
 import io.moorage.api.AgentId;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskInfo;
@@ -37,7 +39,9 @@ public final class HistoryRecorder {
     /** A running task is stored again when its peak has grown by this factor. */
     private static final double PEAK_STEP = 1.2;
 
-    private static final double MIB = 1 << 20;
+    private static final int BURST_MIN = 200;
+private static final Duration START_WAIT = Duration.ofSeconds(5);
+private static final double MIB = 1 << 20;
 
     private final InstantSource clock;
     private final BooleanSupplier enabled;
@@ -156,7 +160,22 @@ public final class HistoryRecorder {
         return knowsAllTasks && (task == null || !task.launch().agentId().equals(agentId));
     }
 
-    synchronized Batch drain() {
+    /**
+ * Like {@link #drain}, but in a burst it leaves the new tasks that have not started, so that most are written once instead of twice.
+ * If this leader dies first, the next one records them.
+ */
+synchronized Batch drainSettled() {
+var batch = drain();
+if (batch.tasks().size() < BURST_MIN) {
+return batch;
+}
+var since = now().minus(START_WAIT);
+var starting = batch.tasks().stream().collect(Collectors.partitioningBy(task -> task.startedAt().isEmpty() && task.end().isEmpty() && task.launch().at().isAfter(since)));
+starting.getOrDefault(true, List.of()).forEach(this::mark);
+return new Batch(starting.getOrDefault(false, List.of()), batch.capacity(), batch.dropped());
+}
+
+synchronized Batch drain() {
         var batch = new Batch(changed.values(), capacity, dropped);
         changed = new IdentityHashMap<>();
         capacity = new ArrayList<>();

@@ -129,7 +129,7 @@ public final class TaskHistory implements AutoCloseable {
 
     /** An agent can have several backlogs while the disk is full. */
     public List<Backlog> backlogs() throws IOException {
-        flushIfPossible();
+flushIfPossible(recorder::drainSettled);
         var backlogs = new ArrayList<>(unwritten.backlogs());
         backlogs.addAll(database.read(db -> db.query(
                 "SELECT agent, count(*), min(ended), max(ended) FROM entries WHERE pending GROUP BY agent",
@@ -225,8 +225,12 @@ public final class TaskHistory implements AutoCloseable {
     }
 
     private void flushIfPossible() {
-        try {
-            flush();
+flushIfPossible(recorder::drain);
+}
+
+private void flushIfPossible(Supplier<HistoryRecorder.Batch> changes) {
+try {
+flush(changes);
         } catch (IOException e) {
             LOG.debug("Reading the task history without its latest records.", e);
         }
@@ -238,8 +242,8 @@ public final class TaskHistory implements AutoCloseable {
      */
     void flushOr(Runnable handOver) throws IOException {
         try {
-            flush();
-            handedOver = false;
+            flush(recorder::drainSettled);
+handedOver = false;
         } catch (IOException e) {
             if (!handedOver && recorder.leads() && unwritten.anyCopied()) {
                 handedOver = true;
@@ -252,8 +256,12 @@ public final class TaskHistory implements AutoCloseable {
     }
 
     void flush() throws IOException {
-        synchronized (writing) {
-            var batch = recorder.drain();
+flush(recorder::drain);
+}
+
+private void flush(Supplier<HistoryRecorder.Batch> changes) throws IOException {
+synchronized (writing) {
+var batch = changes.get();
             var earlier = unwritten.all();
             if (batch.tasks().isEmpty() && batch.capacity().isEmpty() && earlier.isEmpty()) {
                 return;

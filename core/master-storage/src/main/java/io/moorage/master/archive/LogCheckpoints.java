@@ -18,10 +18,15 @@ final class LogCheckpoints {
 
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
-    private final Uploader uploader;
+    /** Each check is two requests to an agent, so a cluster with many tasks has a longer interval. */
+static final int TASKS_PER_INTERVAL = 25_000;
+
+private final Uploader uploader;
     private final Executor threads;
     private final LongSupplier nanoTime;
-    private Map<AgentId, AgentLogs> agents = Map.of();
+    private final int tasksPerInterval;
+private Map<AgentId, AgentLogs> agents = Map.of();
+private long checks;
 
     /** The access to the agents and the store. Blocks. */
     interface Uploader {
@@ -35,7 +40,8 @@ final class LogCheckpoints {
 
     private record Progress(long checkedNanos, Map<String, Long> uploadedSizes) {}
 
-    LogCheckpoints(Uploader uploader, Executor threads, LongSupplier nanoTime) {
+    LogCheckpoints(Uploader uploader, Executor threads, LongSupplier nanoTime, int tasksPerInterval) {
+this.tasksPerInterval = tasksPerInterval;
         this.uploader = uploader;
         this.threads = threads;
         this.nanoTime = nanoTime;
@@ -44,12 +50,14 @@ final class LogCheckpoints {
     /** Starts the uploads that are due. Each agent has at most one job in the executor. */
     void check(List<LiveAgent> live) {
         var current = new HashMap<AgentId, AgentLogs>();
+int stretch = Math.max(1, Math.ceilDiv(live.stream().mapToInt(agent -> agent.tasks().size()).sum(), tasksPerInterval));
+checks++;
         for (var agent : live) {
             var logs = agents.getOrDefault(agent.id(), new AgentLogs());
             current.put(agent.id(), logs);
-            if (agent.connected() && !logs.busy) {
+            if (agent.connected() && !logs.busy && (checks + agent.slot()) % stretch == 0) {
                 logs.busy = true;
-                threads.execute(() -> logs.uploadDue(agent));
+                threads.execute(() -> logs.uploadDue(agent, INTERVAL.multipliedBy(stretch)));
             }
         }
         agents = current;
@@ -60,12 +68,12 @@ final class LogCheckpoints {
         private volatile boolean busy;
 
         /** A failure leaves the remaining tasks to the next check, so that a silent agent does not hold a thread for each. */
-        void uploadDue(LiveAgent agent) {
+        void uploadDue(LiveAgent agent, Duration interval) {
             try {
                 tasks.keySet().removeIf(task -> !agent.tasks().containsKey(task));
                 for (var task : agent.tasks().values()) {
                     if (!task.latest().terminal()) {
-                        uploadIfDue(agent.id(), task.key());
+                        uploadIfDue(agent.id(), task.key(), interval);
                     }
                 }
             } catch (IOException | RuntimeException e) {
@@ -75,10 +83,10 @@ final class LogCheckpoints {
             }
         }
 
-        private void uploadIfDue(AgentId agentId, TaskKey task) throws IOException {
+        private void uploadIfDue(AgentId agentId, TaskKey task, Duration interval) throws IOException {
             long now = nanoTime.getAsLong();
             var known = tasks.computeIfAbsent(task, first -> new Progress(now, Map.of()));
-            if (now - known.checkedNanos() >= INTERVAL.toNanos()) {
+            if (now - known.checkedNanos() >= interval.toNanos()) {
                 tasks.put(task, new Progress(now, known.uploadedSizes()));
                 var sizes = uploader.logSizes(agentId, task);
                 if (!sizes.equals(known.uploadedSizes())) {

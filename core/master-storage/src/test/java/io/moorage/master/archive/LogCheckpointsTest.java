@@ -1,5 +1,6 @@
 package io.moorage.master.archive;
 
+import java.util.stream.Stream;
 import static io.moorage.master.archive.LogCheckpoints.CHECK_INTERVAL;
 import static io.moorage.master.archive.LogCheckpoints.INTERVAL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +26,7 @@ class LogCheckpointsTest {
     private Map<String, Long> sizes = Map.of("stdout", 1L);
     private boolean storeDown;
     private long nanos;
-    private final LogCheckpoints checkpoints = new LogCheckpoints(new FakeUploader(), jobs::add, () -> nanos);
+    private final LogCheckpoints checkpoints = new LogCheckpoints(new FakeUploader(), jobs::add, () -> nanos, 1);
 
     @BeforeEach
     void launch() {
@@ -61,7 +62,18 @@ class LogCheckpointsTest {
     }
 
     @Test
-    void shouldQueueOneJobForASlowAgent() {
+void shouldCheckNoMoreOftenInAllWhenThereAreMoreTasks() {
+var framework = new FakeFramework(scene, "other").subscribe();
+var offer = framework.offerOf(scene.agent("second"));
+framework.accept(offer, NewTask.named("u").on(offer).build());
+
+long checks = Stream.generate(() -> List.copyOf(callsAfter(CHECK_INTERVAL))).limit(105).flatMap(List::stream).filter("sizes"::equals).count();
+
+assertThat(checks).as("checks of two tasks in ten intervals").isEqualTo(10);
+}
+
+@Test
+void shouldQueueOneJobForASlowAgent() {
         checkpoints.check(scene.state().agents());
         checkpoints.check(scene.state().agents());
 

@@ -33,7 +33,7 @@ class LargeSnapshotTest {
 
         // when
         var snapshot = new ByteArrayOutputStream();
-        image.writeTo(snapshot);
+        image.snapshot().writeTo(snapshot);
         var restored = new DecidedImage(codec);
         restored.readFrom(new ByteArrayInputStream(snapshot.toByteArray()));
 

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
  */
 @Internal
 public final class StateReader {
-    static final String VERSION = "v";
+    public static final String VERSION = "v";
 
     private final int versionMax;
     private final BiConsumer<String, String> setAside;

@@ -13,7 +13,8 @@ public final class Report {
     private static final int PROGRESS_STEPS = 10;
 
     private final Invocation invocation;
-    private final ObjectNode json = Json.object();
+    private boolean saysFigures;
+private final ObjectNode json = Json.object();
     private final Table table = new Table("FIGURE", "COUNT", "P50", "P99", "UNIT", "COMMIT P50", "COMMIT P99");
 
     public Report(Invocation invocation, String benchmark) {
@@ -42,7 +43,19 @@ public final class Report {
         }
     }
 
-    public void say(String line) {
+    /** Also prints each figure at once, for a run that takes long. */
+public void sayFigures() {
+saysFigures = true;
+}
+
+private void row(String... cells) {
+table.row(cells);
+if (saysFigures) {
+say("%s: %s %s".formatted(cells[0], cells[3].equals("-") ? cells[2] : cells[2] + " / " + cells[3], cells[4]));
+}
+}
+
+public void say(String line) {
         invocation.err().println(line);
     }
 
@@ -50,7 +63,7 @@ public final class Report {
     public void latency(String field, String title, Figures figures) {
         put(field + "P50Millis", figures.quantile(0.5));
         put(field + "P99Millis", figures.quantile(0.99));
-        table.row(title, count(figures), text(figures.quantile(0.5)), text(figures.quantile(0.99)), "ms", "-", "-");
+        row(title, count(figures), text(figures.quantile(0.5)), text(figures.quantile(0.99)), "ms", "-", "-");
     }
 
     /** Durations, beside what the registry's commits took meanwhile. */
@@ -59,8 +72,7 @@ public final class Report {
         put(field + "P99Millis", figures.quantile(0.99));
         put(field + "CommitP50Millis", commits.p50Millis());
         put(field + "CommitP99Millis", commits.p99Millis());
-        table.row(
-                title,
+        row(title,
                 count(figures),
                 text(figures.quantile(0.5)),
                 text(figures.quantile(0.99)),
@@ -71,7 +83,7 @@ public final class Report {
 
     public void single(String field, String title, double value, String unit) {
         put(field, value);
-        table.row(title, "1", text(value), "-", unit, "-", "-");
+        row(title, "1", text(value), "-", unit, "-", "-");
     }
 
     public void print() {

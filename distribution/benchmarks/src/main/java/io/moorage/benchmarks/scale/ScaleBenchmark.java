@@ -65,7 +65,8 @@ public final class ScaleBenchmark {
             throws IOException, InterruptedException {
         try (var fleet = new Fleet(masters.stream().map(BenchMaster::endpoint).toList(), report)) {
             var benchmark = new ScaleBenchmark(masters, shape, report, fleet);
-            benchmark.findLeader();
+            report.sayFigures();
+benchmark.findLeader();
             benchmark.connect();
             benchmark.start();
             for (var one : Case.values()) {
@@ -232,7 +233,7 @@ public final class ScaleBenchmark {
     private long launchOne() throws InterruptedException {
         long before = fleet.running.get();
         long start = System.nanoTime();
-        submit(Shape.begin(Shape.Kind.service, "probe" + probes++, "serve"));
+        submit(Shape.begin(Shape.Kind.service, "probe" + probes++, "serve").put("role", "probe"));
         await("running tasks", fleet.running::get, before + 1);
         return System.nanoTime() - start;
     }
@@ -342,7 +343,7 @@ public final class ScaleBenchmark {
 
     private void seconds(String field, String title, long start) {
         double seconds = (System.nanoTime() - start) / 1e9;
-        report.say("%s: %.1f s".formatted(title, seconds));
+        
         report.single(field + "Seconds", title, seconds, "s");
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.scale;
 
+import io.moorage.api.Blob;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkId;
@@ -35,7 +36,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent that starts nothing. It reports each task as running, and then as healthy if it has a check. Like a real agent, it keeps a
+ * An agent that starts nothing, has empty logs and reports no usage. It reports each task as running, and then as healthy if it has a check. Like a real agent, it keeps a
  * status until that is acknowledged, and reconnects with its tasks after a growing, random pause.
  */
 final class SimulatedAgent {
@@ -157,7 +158,8 @@ final class SimulatedAgent {
             case ToAgent.Ping ping -> send(new ToMaster.Pong(ping.number(), Optional.empty()));
             case ToAgent.CheckWithdrawals check -> send(check.response(withdrawal -> false));
             case ToAgent.Addresses addresses -> fleet.addressBytes.addAndGet(bytes.length);
-            default -> {}
+            case ToAgent.ReadFile read -> send(new ToMaster.FileContent(read.requestId(), 0, 0, Blob.EMPTY, ""));
+default -> {}
         }
     }
 

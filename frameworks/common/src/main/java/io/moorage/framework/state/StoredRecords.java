@@ -1,5 +1,7 @@
 package io.moorage.framework.state;
 
+import io.moorage.workload.state.StateReader;
+import io.moorage.api.Blob;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -37,7 +39,7 @@ public final class StoredRecords {
                 public void serialize(T value, JsonGenerator out, SerializerProvider provider) throws IOException {
                     var json = JsonText.object();
                     write.accept(json, value);
-                    out.writeEmbeddedObject(json);
+                    json.serialize(out, provider);
                 }
             });
             module.addDeserializer(type, new JsonDeserializer<>() {
@@ -77,7 +79,16 @@ public final class StoredRecords {
         return StoredJson.begin(version).setAll(mapper.<ObjectNode>valueToTree(record));
     }
 
-    /** Throws {@link IllegalArgumentException} if the record is unreadable. */
+    /** Returns the text of {@link #write} without building the tree, for a record that has a required field. */
+public Blob encode(int version, Object record) {
+try {
+return Blob.utf8("{\"" + StateReader.VERSION + "\":" + version + "," + mapper.writeValueAsString(record).substring(1));
+} catch (JsonProcessingException e) {
+throw new IllegalArgumentException(e);
+}
+}
+
+/** Throws {@link IllegalArgumentException} if the record is unreadable. */
     public <T> T read(JsonNode json, Class<T> type) {
         try {
             return mapper.treeToValue(json, type);

@@ -363,7 +363,7 @@ public final class ServiceState {
         var before = track(instance);
         if (!before.equals(Optional.of(instance))) {
             listeners.forEach(listener -> listener.instanceChanged(before, Optional.of(instance)));
-            writer.put(StateKey.INSTANCE.of(instance.taskId()), () -> StateCodec.write(instance));
+            writer.putEncoded(StateKey.INSTANCE.of(instance.taskId()), () -> StateCodec.encode(instance));
             touched.add(instance.appId());
         }
     }

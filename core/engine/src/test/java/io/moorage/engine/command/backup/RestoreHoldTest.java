@@ -152,7 +152,7 @@ class RestoreHoldTest {
 
         // when
         var snapshot = new ByteArrayOutputStream();
-        scene.registry().image().writeTo(snapshot);
+        scene.registry().image().snapshot().writeTo(snapshot);
         var copy = new DecidedImage(new CborChanges());
         copy.readFrom(new ByteArrayInputStream(snapshot.toByteArray()));
 

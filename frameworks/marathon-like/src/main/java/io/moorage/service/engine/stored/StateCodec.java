@@ -1,5 +1,6 @@
 package io.moorage.service.engine.stored;
 
+import io.moorage.api.Blob;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ContainerStatus.Restarts;
@@ -32,7 +33,11 @@ public final class StateCodec {
         return RECORDS.write(VERSION, record);
     }
 
-    /** An app from before release 0.3 has no time of creation. */
+    public static Blob encode(Instance instance) {
+return RECORDS.encode(VERSION, instance);
+}
+
+/** An app from before release 0.3 has no time of creation. */
     public static App readApp(JsonNode json) {
         if (!json.has("createdAt")) {
             ((ObjectNode) json).put("createdAt", 0);
