@@ -1,5 +1,7 @@
 package io.moorage.service.engine;
 
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import io.moorage.api.Blob;
 import io.moorage.framework.state.Quarantine;
 import io.moorage.service.engine.stored.App;
@@ -22,7 +24,10 @@ final class AppVersions {
     /** The field of a stored version that names the principal who made it. */
     static final String AUTHOR = "author";
 
-    private final Map<AppId, VersionList> records = new HashMap<>();
+    private static final int RECENT_MAX = 128;
+
+private final SequencedMap<Blob, App> recent = new LinkedHashMap<>();
+private final Map<AppId, VersionList> records = new HashMap<>();
     private final Set<AppId> untrimmed = new LinkedHashSet<>();
     private final StateWriter writer;
     private final Quarantine quarantine;
@@ -38,9 +43,18 @@ final class AppVersions {
 
     /** Decodes a version. Returns empty if it is unknown or unreadable. */
     Optional<App> read(AppId id, Instant version) {
-        return of(id).get(version)
-                .flatMap(stored -> quarantine.decode(StateKey.version(id, version), stored, StateCodec::readApp));
-    }
+        return of(id).get(version).flatMap(stored -> decode(id, version, stored));
+}
+
+/** An update reads the earlier version for each instance that it stops. */
+private Optional<App> decode(AppId id, Instant version, Blob stored) {
+var app = Optional.ofNullable(recent.remove(stored)).or(() -> quarantine.decode(StateKey.version(id, version), stored, StateCodec::readApp));
+app.ifPresent(decoded -> recent.put(stored, decoded));
+if (recent.size() > RECENT_MAX) {
+recent.pollFirstEntry();
+}
+return app;
+}
 
     Optional<String> author(AppId id, Instant version) {
         return of(id).get(version)
