@@ -1,5 +1,7 @@
 package io.moorage.engine.turn;
 
+import java.util.HashSet;
+import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.Change;
@@ -88,7 +90,13 @@ import java.util.function.Predicate;
 
 /** What is due when. Follows from changes; entries whose reason is gone stay until their time and are then found to be void. */
 final class Deadlines {
-    private final EngineConfig config;
+    /** While at least so many agents are awaited after a failover, and others keep registering, they are probably in the queue. */
+private static final int QUEUED_MIN = 100;
+
+private static final int PROGRESS_MIN = 10;
+private static final Duration QUEUE_EXTENSION = Duration.ofSeconds(15);
+
+private final EngineConfig config;
     private final PriorityQueue<Entry> entries = new PriorityQueue<>();
     private final Map<FrameworkId, Instant> newestFilterEnd = new HashMap<>();
     private final UnreachableAgents unreachable;
@@ -97,7 +105,9 @@ final class Deadlines {
     /** The newest entry of each deadline that gives something up. Older entries of the same deadline are void. */
     private final Map<Deadline, Long> newest = new HashMap<>();
 
-    private long order;
+    private final Set<AgentId> awaited = new HashSet<>();
+private int returned;
+private long order;
 
     private record Entry(Instant at, long order, Deadline deadline) implements Comparable<Entry> {
         @Override
@@ -202,8 +212,10 @@ final class Deadlines {
 
     private void follow(LiveChange change) {
         switch (change) {
-            case EpochStarted started ->
-                started.awaited().forEach((agentId, until) -> add(until, new Deadline.AgentReturn(agentId)));
+            case EpochStarted started -> {
+awaited.addAll(started.awaited().keySet());
+started.awaited().forEach((agentId, until) -> add(until, new Deadline.AgentReturn(agentId)));
+}
             case AgentDisconnected disconnected ->
                 add(disconnected.at().plus(config.agentAwayMax()), new Deadline.AgentReturn(disconnected.agentId()));
             case OffersMade made ->
@@ -212,7 +224,7 @@ final class Deadlines {
                         new Deadline.OfferAnswers(made.firstNumber(), made.size()));
             case FilterSet set -> addFilterEnd(set.frameworkId(), set.until());
             case RecoverySettled c -> {}
-            case AgentConnected c -> {}
+            case AgentConnected connected -> returned += awaited.remove(connected.agentId()) ? 1 : 0;
             case AgentResourcesChanged c -> {}
             case LiveChange.VolumesReported c -> {}
             case LiveChange.VolumeDiskReserved c -> {}
@@ -310,7 +322,15 @@ final class Deadlines {
         List<Deadline> due = unreachable.due(now);
         due.addAll(operations.due(now));
         for (var entry = entries.peek(); entry != null && !entry.at().isAfter(now); entry = entries.peek()) {
-            if (!givesUp(entry.deadline()) || newest.remove(entry.deadline(), entry.order())) {
+            if (entry.deadline() instanceof Deadline.AgentReturn(var agentId) && awaited.contains(agentId)) {
+if (awaited.size() >= QUEUED_MIN && returned >= PROGRESS_MIN) {
+returned = 0;
+extendReturns(Duration.between(entry.at(), now).plus(QUEUE_EXTENSION));
+continue;
+}
+awaited.remove(agentId);
+}
+if (!givesUp(entry.deadline()) || newest.remove(entry.deadline(), entry.order())) {
                 due.add(entry.deadline());
             }
             entries.poll();
