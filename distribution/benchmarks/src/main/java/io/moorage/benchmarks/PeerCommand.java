@@ -1,8 +1,10 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.peer.KubernetesBenchmark;
 import io.moorage.benchmarks.peer.NetworkNamespace;
 import io.moorage.benchmarks.peer.NomadBenchmark;
 import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.scale.Shape;
 import io.moorage.cli.client.FailedException;
 import io.moorage.codec.DiskFiles;
 import io.moorage.server.process.StartCache;
@@ -11,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -24,8 +28,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** {@code moor bench peer nomad}. It runs itself again in a network namespace, unless it is in a closed one. */
-@Command(name = "peer", description = "Compare commands, starts, launches and memory with Nomad.")
+/** {@code moor bench peer}. It runs itself again in a network namespace, unless it is in a closed one. */
+@Command(name = "peer", description = "Compare speed and memory with Nomad or Kubernetes.")
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 final class PeerCommand implements Callable<Integer> {
 
@@ -35,17 +39,30 @@ final class PeerCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "PEER", description = "nomad, which must be on PATH")
+    @Parameters(paramLabel = "PEER", description = "nomad or kubernetes, whose programs must be on PATH")
     private String peer;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "starts of each system (default: 5)")
+    @Option(names = "--rounds", paramLabel = "N", description = "nomad: starts of each system (default: 5)")
     private int rounds = 5;
 
     @Option(
             names = "--tasks",
             paramLabel = "N",
-            description = "tasks for the memory per task; 0 omits it (default: 30)")
+            description = "nomad: tasks for the memory per task; 0 omits it (default: 30)")
     private int tasks = 30;
+
+    @Option(names = "--nodes", paramLabel = "N", description = "kubernetes: simulated nodes (default: 1000)")
+    private int nodes = 1_000;
+
+    @Option(names = "--workloads", paramLabel = "N", description = "kubernetes: services (default: 1000)")
+    private int workloads = 1_000;
+
+    @Option(
+            names = "--sizes",
+            paramLabel = "N",
+            split = ",",
+            description = "kubernetes: tasks of each run (default: 10 and 50 per workload)")
+    private List<Integer> sizes = List.of();
 
     @Option(names = "--settle", paramLabel = "SECONDS", description = "idle time before memory is read (default: 10)")
     private int settleSeconds = 10;
@@ -55,18 +72,66 @@ final class PeerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (!peer.equals("nomad")) {
-            throw new ParameterException(spec.commandLine(), "Unknown peer '%s'. Use nomad.".formatted(peer));
-        }
         if (rounds < 1 || tasks < 0 || settleSeconds < 0) {
-            throw new ParameterException(
-                    spec.commandLine(), "--rounds must be at least 1, and --tasks and --settle at least 0.");
+            throw invalid("--rounds must be at least 1, and --tasks and --settle at least 0.");
         }
-        var caches = parent.invocation().moorHome().resolve("cache");
+        return switch (peer) {
+            case "nomad" -> nomad();
+            case "kubernetes" -> kubernetes();
+            default -> throw invalid("Unknown peer '%s'. Use nomad or kubernetes.".formatted(peer));
+        };
+    }
+
+    private int nomad() throws IOException, InterruptedException {
+        rejectOptions("--nodes", "--workloads", "--sizes");
+        if (System.getProperty("moorage.up.flags", "").lines().noneMatch(StartCache::maps)) {
+            throw FailedException.refused(
+                    "Cannot compare with Nomad.",
+                    "This build has no startup cache, or the launcher did not start the benchmark.",
+                    "Run 'moor cache', then the benchmark again.");
+        }
         var setup = new NomadBenchmark.Setup(
-                launcher(), caches, nomad(), Duration.ofSeconds(settleSeconds), tasks, parent.tls());
+                launcher(),
+                parent.invocation().moorHome().resolve("cache"),
+                onPath("nomad", "Nomad", "Install Nomad, for example from conda-forge."),
+                Duration.ofSeconds(settleSeconds),
+                tasks,
+                parent.tls());
+        return inNamespace((folder, report) -> new NomadBenchmark(setup, report).measure(folder, rounds));
+    }
+
+    private int kubernetes() throws IOException, InterruptedException {
+        rejectOptions("--rounds", "--tasks");
+        if (!parent.tls()) {
+            throw invalid("Kubernetes always uses TLS. Remove --no-tls.");
+        }
+        if (nodes < 1 || workloads < 1 || sizes.stream().anyMatch(size -> size < 1 || size % workloads != 0)) {
+            throw invalid("Specify at least one node and one workload, and sizes that are multiples of --workloads.");
+        }
+        var shapes = (sizes.isEmpty() ? List.of(10 * workloads, 50 * workloads) : sizes)
+                .stream()
+                        .distinct()
+                        .map(size -> new Shape(nodes, workloads, size / workloads, Shape.Kind.service, 0, Set.of()))
+                        .toList();
+        var executables = new HashMap<String, String>();
+        for (var name : KubernetesBenchmark.PROGRAMS) {
+            executables.put(
+                    name,
+                    onPath(name, "Kubernetes", "Install kubernetes-server, etcd and openssl, for example from conda-forge."));
+        }
+        return inNamespace((folder, report) -> {
+            report.put("nodes", nodes);
+            report.put("workloads", workloads);
+            new KubernetesBenchmark(executables, Duration.ofSeconds(settleSeconds), parent.invocation(), report)
+                    .measure(folder, shapes);
+        });
+    }
+
+    private int inNamespace(Comparison comparison) throws IOException, InterruptedException {
         if (!NetworkNamespace.isClosed()) {
-            return runInNamespace(setup.launcher());
+            var command = new ArrayList<>(List.of(launcher().toString()));
+            command.addAll(spec.root().commandLine().getParseResult().originalArgs());
+            return NetworkNamespace.run(command);
         }
         var report = new Report(parent.invocation(), "peer");
         parent.tls(report);
@@ -74,7 +139,7 @@ final class PeerCommand implements Callable<Integer> {
                 ? Files.createTempDirectory(Files.createDirectories(data.get().toAbsolutePath()), "")
                 : Files.createTempDirectory("moor-bench-");
         try {
-            new NomadBenchmark(setup, report).measure(folder, rounds);
+            comparison.measure(folder, report);
         } finally {
             if (data.isEmpty()) {
                 DiskFiles.deleteTree(folder);
@@ -84,38 +149,33 @@ final class PeerCommand implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    private int runInNamespace(Path launcher) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(launcher.toString(), "bench", "peer", peer));
-        command.addAll(List.of("--rounds=" + rounds, "--tasks=" + tasks, "--settle=" + settleSeconds));
-        if (!parent.tls()) {
-            command.add("--no-tls");
+    private void rejectOptions(String... options) {
+        for (var option : options) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw invalid("%s does not apply to the peer '%s'.".formatted(option, peer));
+            }
         }
-        data.ifPresent(directory -> command.add("--data=" + directory));
-        return new ProcessBuilder(NetworkNamespace.around(command))
-                .inheritIO()
-                .start()
-                .waitFor();
     }
 
-    private String nomad() {
+    private String onPath(String program, String system, String fix) {
         return Stream.of(parent.invocation().variable("PATH").orElse("").split(":", -1))
-                .map(directory -> Path.of(directory, "nomad").toAbsolutePath())
+                .map(directory -> Path.of(directory, program).toAbsolutePath())
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst()
                 .orElseThrow(() -> FailedException.refused(
-                        "Cannot compare with Nomad.",
-                        "There is no 'nomad' on PATH.",
-                        "Install Nomad, for example from conda-forge."))
+                        "Cannot compare with %s.".formatted(system), "There is no '%s' on PATH.".formatted(program), fix))
                 .toString();
     }
 
+    private ParameterException invalid(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
     private static Path launcher() {
-        if (System.getProperty("moorage.up.flags", "").lines().noneMatch(StartCache::maps)) {
-            throw FailedException.refused(
-                    "Cannot compare with Nomad.",
-                    "This build has no startup cache, or the launcher did not start the benchmark.",
-                    "Run 'moor cache', then the benchmark again.");
-        }
         return Path.of(System.getProperty("moorage.launcher", "moor"));
+    }
+
+    private interface Comparison {
+        void measure(Path folder, Report report) throws IOException, InterruptedException;
     }
 }

@@ -131,6 +131,21 @@ class BenchVerbTest {
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("Unknown peer 'consul'");
     }
 
+    @Test
+    void shouldRejectAComparisonWithKubernetesThatCannotBeEqual() {
+        assertThat(moor("bench", "peer", "kubernetes", "--sizes", "1500")).isEqualTo(2);
+        assertThat(moor("bench", "peer", "kubernetes", "--no-tls")).isEqualTo(2);
+        assertThat(moor("bench", "peer", "kubernetes", "--tasks", "100")).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("multiples of --workloads", "always uses TLS", "--tasks does not apply");
+    }
+
+    @Test
+    void shouldNameAMissingProgramOfKubernetes() {
+        assertThat(moor("bench", "peer", "kubernetes")).isNotZero();
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("There is no 'etcd' on PATH.");
+    }
+
     private int moor(String... arguments) {
         var invocation = new Invocation(
                 new PrintStream(out, true, StandardCharsets.UTF_8),

@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 
 /** Runs an action on close or at exit. Servers have their own sessions, so the signal that ends a benchmark misses them. */
-final class Cleanup implements Closeable {
+public final class Cleanup implements Closeable {
     private final Closeable action;
     private final Thread shutdownHook;
 
-    Cleanup(Closeable action, PrintStream errors) {
+    public Cleanup(Closeable action, PrintStream errors) {
         this.action = action;
         shutdownHook = new Thread(() -> {
             try {

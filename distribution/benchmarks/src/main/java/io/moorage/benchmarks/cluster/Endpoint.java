@@ -1,16 +1,38 @@
 package io.moorage.benchmarks.cluster;
 
+import io.moorage.trust.Certificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** A server on loopback, with the TLS context and the token that it requires. */
 public record Endpoint(int port, Optional<SSLContext> tls, Optional<String> token) {
+    /** Returns a TLS context that trusts only the certificate in a PEM file. */
+    public static SSLContext trusting(Path authority) throws IOException {
+        try {
+            var store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            store.setCertificateEntry("peer", Certificates.parse(Files.readString(authority)));
+            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            var context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("Cannot trust the certificate '%s'.".formatted(authority), e);
+        }
+    }
+
     public String url() {
         return (tls.isPresent() ? "https" : "http") + "://127.0.0.1:" + port;
     }

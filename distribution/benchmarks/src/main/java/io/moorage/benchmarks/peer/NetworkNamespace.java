@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A network namespace with only a loopback interface. Nomad must not reach cloud metadata or any other host. */
+/** A network namespace with only a loopback interface. A peer must not reach cloud metadata or any other host. */
 public final class NetworkNamespace {
 
     private NetworkNamespace() {}

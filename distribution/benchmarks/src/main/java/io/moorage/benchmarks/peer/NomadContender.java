@@ -3,7 +3,6 @@ package io.moorage.benchmarks.peer;
 import io.moorage.benchmarks.cluster.Endpoint;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.trust.Certificates;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -11,15 +10,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Nomad in dev mode, which keeps its state in memory, with the raw_exec driver. */
 final class NomadContender implements Contender {
@@ -71,7 +66,7 @@ final class NomadContender implements Contender {
             setup.run(nomad, "tls", "cert", "create", "-server");
             var authority = home.resolve("nomad-agent-ca.pem");
             var token = UUID.randomUUID().toString();
-            api = new Endpoint(PORT, Optional.of(trusting(authority)), Optional.of(token));
+            api = new Endpoint(PORT, Optional.of(Endpoint.trusting(authority)), Optional.of(token));
             environment.putAll(
                     Map.of("NOMAD_ADDR", api.url(), "NOMAD_CACERT", authority.toString(), "NOMAD_TOKEN", token));
         } else {
@@ -79,21 +74,6 @@ final class NomadContender implements Contender {
         }
         programs = new Programs(home, environment);
         http = api.newClient();
-    }
-
-    private static SSLContext trusting(Path authority) throws IOException {
-        try {
-            var store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            store.setCertificateEntry("nomad", Certificates.parse(Files.readString(authority)));
-            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            var context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IOException("Cannot trust Nomad's CA.", e);
-        }
     }
 
     String version() throws IOException, InterruptedException {

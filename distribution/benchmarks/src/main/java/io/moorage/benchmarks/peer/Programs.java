@@ -15,7 +15,7 @@ public record Programs(Path home, Map<String, String> environment) {
                 .directory(home.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        builder.environment().keySet().removeIf(name -> name.matches("NOMAD_.*|MOOR_MASTER|MOOR_TOKEN"));
+        builder.environment().keySet().removeIf(name -> name.matches("NOMAD_.*|KUBE.*|ETCD_.*|MOOR_MASTER|MOOR_TOKEN"));
         builder.environment().putAll(environment);
         builder.environment().put("HOME", home.toString());
         return builder.start();

@@ -1,4 +1,4 @@
-/** Compares what a new user waits for with Nomad. */
+/** Compares what a new user waits for with Nomad, and the control plane with Kubernetes'. */
 @NullMarked
 package io.moorage.benchmarks.peer;
 

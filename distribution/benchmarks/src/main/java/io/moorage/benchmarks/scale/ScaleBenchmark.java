@@ -52,7 +52,7 @@ public final class ScaleBenchmark {
     private BenchMaster leader;
     private int probes;
 
-    private ScaleBenchmark(List<BenchMaster> masters, Shape shape, Report report, Fleet fleet) {
+    ScaleBenchmark(List<BenchMaster> masters, Shape shape, Report report, Fleet fleet) {
         this.masters = new ArrayList<>(masters);
         this.shape = shape;
         this.report = report;
@@ -83,7 +83,7 @@ public final class ScaleBenchmark {
         }
     }
 
-    private void connect() throws InterruptedException {
+    void connect() throws InterruptedException {
         long start = System.nanoTime();
         for (int i = 0; i < shape.agents(); i++) {
             await("connected agents", fleet.connected::get, i - CONNECTING_MAX);
@@ -158,7 +158,7 @@ public final class ScaleBenchmark {
                 .orFail("Cannot set a quota.", "Use fewer roles.");
     }
 
-    private void submit(int workloads, String command) {
+    void submit(int workloads, String command) {
         IntStream.range(0, workloads).parallel().forEach(i -> submit(shape.definition(i, command)));
     }
 
