@@ -19,6 +19,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -116,6 +117,10 @@ class StalledRegistryTest {
         assertThat(refused.statusCode()).isEqualTo(503);
         assertThat(refused.headers().firstValue("retry-after")).isPresent();
         assertThat(refused.body()).contains("The master is overloaded.");
+        for (int ping = 0; ping < 3; ping++) {
+            agent.heard.clear();
+            agent.await(ToAgent.Ping.class);
+        }
         assertThat(agent.closed).isNotDone();
 
         // when
@@ -126,6 +131,26 @@ class StalledRegistryTest {
             framework.awaitUpdate("task-1", TaskState.TASK_RUNNING);
         }
         agent.close();
+    }
+
+    @Test
+    void shouldPingAgentsThatWaitToRegisterAndAdmitThemAllOverTheirFirstLink() {
+        // given: no registration completes, so most agents wait for their turn
+        registry.stall();
+        var agents = IntStream.range(0, 200)
+                .mapToObj(number -> FakeAgent.dial(master.port(), "host-" + number, Resources.of(1, 128, 10)))
+                .toList();
+        Await.eventually(
+                "a waiting agent is pinged",
+                () -> agents.stream().anyMatch(agent -> agent.heard.peek() instanceof ToAgent.Ping));
+
+        // when
+        registry.letGo();
+
+        // then
+        agents.forEach(agent -> agent.await(ToAgent.Registered.class));
+        assertThat(agents).noneMatch(agent -> agent.closed.isDone());
+        agents.forEach(FakeAgent::close);
     }
 
     private double metric(String name) {

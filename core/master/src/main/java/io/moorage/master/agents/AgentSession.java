@@ -311,6 +311,10 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
     }
 
     private void keepAlive() {
+        if (!reading || stage == Stage.QUEUED) {
+            // An agent that has to wait would take silence for a dead master, and add a reconnection to the overload.
+            send(new ToAgent.Ping(0, List.of()));
+        }
         if (!reading || !pulse.isPingDue(System.nanoTime())) {
             return;
         }
