@@ -10,14 +10,18 @@ import io.vertx.ext.web.RoutingContext;
 import java.security.cert.CertificateException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A long poll by which agents learn of a new leader: {@code GET /moorage/v1/agent/leader?after=TERM}. The response is sent as
- * soon as a later term has a leader, or with status 204 after 20 seconds.
+ * A long poll by which agents learn of a new leader: {@code GET /moorage/v1/agent/leader?after=TERM}. The responses are spread
+ * over a short time once a later term has a leader. Without one, they have status 204 after 20 seconds.
  */
 public final class LeaderRoute implements Feature {
     private static final long WAIT_MILLIS = 20_000;
     private static final int WAITING_MAX = 60_000;
+
+    /** Agents wait five seconds longer than {@link #WAIT_MILLIS} for the response. */
+    private static final int SPREAD_MILLIS_MAX = 4_000;
 
     private final Peers peers;
     private final AgentEntrance entrance;
@@ -57,6 +61,9 @@ public final class LeaderRoute implements Feature {
         long timer = context.vertx().setTimer(WAIT_MILLIS, id -> elected.tryFail("No election."));
         waiting.put(elected, after);
         elected.future()
+                .compose(leader -> context.vertx()
+                        .timer(delayMillis(waiting.size(), ThreadLocalRandom.current().nextDouble()))
+                        .map(leader))
                 .onComplete(result -> eventLoop.runOnContext(ignored -> {
                     waiting.remove(elected);
                     context.vertx().cancelTimer(timer);
@@ -67,6 +74,11 @@ public final class LeaderRoute implements Feature {
                     }
                 }));
         complete(Map.of(elected, after));
+    }
+
+    /** An agent connects as soon as it has the response, and each handshake costs the new leader about a millisecond. */
+    static long delayMillis(int agents, double random) {
+        return 1 + (long) (Math.min(agents, SPREAD_MILLIS_MAX) * random);
     }
 
     private void complete(Map<Promise<AgentLinkApi.Leader>, Long> requests) {
