@@ -196,6 +196,21 @@ class EventsTest {
     }
 
     @Test
+    void shouldLimitTheCallbacksAndSendOneRequestAtATimeToThoseThatHang() {
+        var path = "/v2/eventSubscriptions?callbackUrl=http://127.0.0.1/hook";
+        for (int hook = 0; hook < 32; hook++) {
+            assertThat(host.request("POST", path + hook, "").status()).isEqualTo(200);
+        }
+        assertThat(host.request("POST", path, "").body().toUtf8()).contains("Too many callbacks (limit 32)");
+
+        for (int app = 0; app < 20; app++) {
+            host.request("POST", "/v2/apps", "{'id':'app%d','cmd':'run'}".formatted(app));
+        }
+
+        assertThat(host.io().requests()).hasSize(32);
+    }
+
+    @Test
     void shouldPublishMetricsAfterAChange() {
         host.addAgent("a", 2);
         host.request("POST", "/v2/apps", "{'id':'web','cmd':'run','instances':3}");

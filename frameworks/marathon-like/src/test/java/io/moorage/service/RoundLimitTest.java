@@ -82,6 +82,38 @@ class RoundLimitTest {
                 .hasSize(50);
     }
 
+    @Test
+    void shouldLaunchANewAppInTheFirstRoundBesideABacklogThatFitsNowhere() {
+        var host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
+        host.addAgent("a", 2);
+        for (int app = 0; app < 200; app++) {
+            host.request("POST", "/v2/apps", "{'id':'big%d','cmd':'big','cpus':4,'instances':100}".formatted(app));
+        }
+        host.offer();
+
+        create(host, "small", 1);
+        host.advance(Duration.ofSeconds(10)); // Reviving offers is rate-limited.
+        host.offer();
+
+        assertThat(launches(host)).containsOnlyKeys("small");
+    }
+
+    @Test
+    void shouldKillOnlyTheInstancesThatReportNoStartWithinFiveMinutes() {
+        var host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
+        host.addAgent("a", 100);
+        create(host, "many", 50);
+        host.offer();
+        var silent = host.live().getFirst();
+
+        host.advance(Duration.ofMinutes(5).minusSeconds(1));
+        host.live().stream().skip(1).forEach(task -> host.update(task.info().taskId(), TaskState.TASK_RUNNING));
+        assertThat(host.tasks()).noneMatch(task -> task.killWanted());
+        host.advance(Duration.ofSeconds(2));
+
+        assertThat(host.tasks()).filteredOn(task -> task.killWanted()).containsExactly(silent);
+    }
+
     private static void create(SchedulerHost host, String id, int instances) {
         host.request(
                 "POST",

@@ -7,12 +7,16 @@ import io.moorage.api.scheduler.SchedulerEvent.Failure;
 import io.moorage.api.scheduler.SchedulerEvent.Rescind;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.allocation.DrfAllocator;
+import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Scene;
 import io.moorage.engine.state.AdmittedAgent.Standing;
+import io.moorage.engine.turn.Turn;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AgentAwayTest {
@@ -213,6 +217,46 @@ class AgentAwayTest {
         // then
         assertThat(framework.statesOf("t1")).containsExactly(TaskState.TASK_RUNNING);
         assertThat(scene.live(agent.id()).tasks()).hasSize(1);
+    }
+
+    @Test
+    void shouldGiveUpManyAgentsTogetherAndReportEachTaskOnce() {
+        // given
+        framework.runs("kept", agent);
+        var lost = IntStream.range(0, 50).mapToObj(i -> scene.agent("lost" + i)).toList();
+        lost.forEach(each -> framework.runs("on-" + each.id().value(), each));
+        framework.forgetHeard();
+
+        // when
+        lost.forEach(FakeAgent::closeLink);
+        scene.advance(AWAY);
+
+        // then
+        assertThat(lost).allSatisfy(each -> {
+            assertThat(standing(scene, each)).isEqualTo(Standing.UNREACHABLE);
+            assertThat(framework.statesOf("on-" + each.id().value())).containsExactly(TaskState.TASK_UNREACHABLE);
+        });
+        assertThat(framework.statesOf("kept")).isEmpty();
+    }
+
+    @Test
+    void shouldStoreNothingAndReportNoTaskWhileALinkFlaps() {
+        // given
+        framework.runs("t1", agent);
+        framework.forgetHeard();
+        var turns = new ArrayList<Turn>();
+        scene.observe(released -> turns.add(released.turn()));
+
+        // when
+        for (int flap = 0; flap < 100; flap++) {
+            agent.closeLink();
+            scene.advance(Duration.ofSeconds(5));
+            agent.register();
+        }
+
+        // then
+        assertThat(turns).flatMap(Turn::changes).isNotEmpty().noneMatch(DurableChange.class::isInstance);
+        assertThat(framework.statesOf("t1")).isEmpty();
     }
 
     private Standing standing() {
