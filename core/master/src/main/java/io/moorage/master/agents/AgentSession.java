@@ -454,10 +454,7 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
     }
 
     private void invite() {
-        links.vertx()
-                .setTimer(
-                        AgentLinkConfig.REGISTRATION_TURN.toMillis(),
-                        timer -> links.registrations().leave(number));
+leaveQueueLater(10);
         stage = Stage.EXPECTS_REGISTER;
         send(new ToAgent.Leading(
                 links.masterVersion(),
@@ -467,7 +464,18 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
                 links.previousDefaults()));
     }
 
-    private void register(ToMaster.Register register) {
+    /** A slow agent loses its place, but a slow loop must not admit more. */
+private void leaveQueueLater(int turns) {
+links.vertx().setTimer(AgentLinkConfig.REGISTRATION_TURN.toMillis(), timer -> {
+if (stage == Stage.AWAITS_ADMISSION && turns > 1) {
+leaveQueueLater(turns - 1);
+} else {
+links.registrations().leave(number);
+}
+});
+}
+
+private void register(ToMaster.Register register) {
         if (stage != Stage.EXPECTS_REGISTER) {
             violate(
                     "Unexpected registration: an agent must send one hello and one registration, and can only register again once it has an ID.");

@@ -112,7 +112,35 @@ class ReconciliationTest {
     }
 
     @Test
-    void shouldAskForALargeClusterInSlices() {
+void shouldAskInSlicesWhenManyAgentsAreBackAtOnceAndSettleThemOnlyThen() {
+// given
+for (int i = 0; i < 30_000; i++) {
+world.tracker.put(new World.Task("c-" + i, "c", "agent-" + i % 300));
+}
+var restarted = new Reconciliation<>(world.tracker, world);
+var turn = Deliveries.turn();
+restarted.subscribed(turn);
+var all = new ArrayList<String>();
+
+// when
+for (var agent : world.tracker.agents()) {
+restarted.recovered(turn, agent, AgentFate.BACK);
+}
+restarted.recovered(turn);
+while (turn.now().isBefore(NOW.plus(Reconciliation.EVERY))) {
+assertThat(asked(turn)).hasSizeBetween(1, 10_200);
+all.addAll(asked(turn));
+assertThat(world.tracker.all().stream().filter(restarted::settled).count()).isEqualTo(all.size());
+turn = Deliveries.turn(restarted.wakeAt(turn.now()));
+restarted.awake(turn);
+}
+
+// then
+assertThat(all).hasSize(30_003).doesNotHaveDuplicates();
+}
+
+@Test
+void shouldAskForALargeClusterInSlices() {
         // given
         for (int i = 0; i < 5_000; i++) {
             world.tracker.put(new World.Task("c-" + i, "c", "agent-" + i % 50));
