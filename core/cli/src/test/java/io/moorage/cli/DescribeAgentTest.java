@@ -42,6 +42,17 @@ class DescribeAgentTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"ps", "describe /web", "describe host1", "explain /web", "explain nothing", "frameworks"})
+    void shouldNeverAskForAllTasks(String command) {
+        terminal.run(command.split(" ", -1));
+
+        assertThat(master.requests())
+                .isNotEmpty()
+                .noneMatch(request -> request.contains("/v1/state") && !request.contains("omitTasks=true"))
+                .noneMatch(request -> request.endsWith("view=tasks") || request.endsWith("/agents?partial=true"));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"c-A1", "A1", "host1"})
     void shouldShowStateResourcesAndTasks(String name) throws IOException {
         // given

@@ -63,6 +63,35 @@ class ListRoutesTest {
     }
 
     @Test
+    void shouldDescribeTheAgentsWithoutTheirTasksOnRequest() {
+        var whole = tenants.ops.json(ROOT + "state").getJsonArray("agents").getJsonObject(0);
+        var small = tenants.ops
+                .json(ROOT + "state?omitTasks=true")
+                .getJsonArray("agents")
+                .getJsonObject(0);
+
+        assertThat(whole.fieldNames()).containsAll(small.fieldNames()).hasSize(small.size() + 1);
+        assertThat(small.fieldNames()).doesNotContain("tasks");
+        assertThat(tenants.red
+                        .json(ROOT + "agents?brief=true")
+                        .getJsonArray("agents")
+                        .getJsonObject(0)
+                        .fieldNames())
+                .containsExactly("id", "hostname", "standing", "since", "connected");
+    }
+
+    @Test
+    void shouldFindATaskByItsIdOnlyForThoseWhoMaySeeIt() {
+        assertThat(tenants.ops.json("/tasks?task_id=hidden-task").getJsonArray("tasks"))
+                .hasSize(1);
+        assertThat(tenants.red.json("/tasks?task_id=red-task").getJsonArray("tasks"))
+                .hasSize(1);
+        assertThat(tenants.red.json("/tasks?task_id=hidden-task").getJsonArray("tasks"))
+                .isEmpty();
+        assertThat(tenants.ops.json("/tasks?task_id=").getJsonArray("tasks")).isEmpty();
+    }
+
+    @Test
     void shouldShowTheShareQuotaAndChangesOfARole() {
         assertThat(column(tenants.blue, "roles", "share")).containsExactly("0.00625");
         assertThat(column(tenants.blue, "roles", "limits")).containsExactly("{\"cpus\":12.0}");

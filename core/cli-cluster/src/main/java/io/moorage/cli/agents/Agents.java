@@ -13,6 +13,8 @@ import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.AgentApi;
 import io.moorage.protocol.api.ClusterResourceApi;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,6 +29,9 @@ public final class Agents {
 
     private static final String LIST = AgentApi.LIST_AGENTS.url() + PARTIAL;
 
+    /** It has all that selects an agent, at a fraction of the size. */
+    private static final String NAMES = LIST + "&brief=true";
+
     private final MasterClient master;
 
     public Agents(MasterClient master) {
@@ -34,7 +39,11 @@ public final class Agents {
     }
 
     public JsonNode all() {
-        return master.get(LIST)
+        return read(LIST);
+    }
+
+    private JsonNode read(String list) {
+        return master.get(list)
                 .orFail("Cannot list the agents.", "Run 'moor doctor' to diagnose the problem.")
                 .json();
     }
@@ -47,7 +56,7 @@ public final class Agents {
 
     /** The id of the agent that a person means: by its id, the end of its id (A1), or its host's name if there is one alone. */
     public String find(String said) {
-        List<JsonNode> found = select(Json.elements(all().path("agents")), said);
+        List<JsonNode> found = select(Json.elements(read(NAMES).path("agents")), said);
         if (found.size() == 1) {
             return found.getFirst().path("id").asText();
         }
@@ -66,20 +75,35 @@ public final class Agents {
 
     /** Returns the IDs of the agents that {@link #find} would consider; none if the master rejects the request. */
     public List<String> matching(String name) {
-        return select(Json.elements(master.get(LIST).json().path("agents")), name).stream()
+        return select(Json.elements(master.get(NAMES).json().path("agents")), name).stream()
                 .map(agent -> agent.path("id").asText())
                 .toList();
     }
 
     /** Returns a function from an agent's ID to the shortest name that selects it: its hostname, or the end of its ID. */
     public UnaryOperator<String> names() {
-        var agents = Json.elements(master.get(LIST).json().path("agents"));
-        return id -> agents.stream()
-                .filter(agent -> agent.path("id").asText().equals(id))
-                .flatMap(agent -> Stream.of(agent.path("hostname").asText(), id.substring(id.lastIndexOf('-') + 1))
-                        .filter(name -> !name.isEmpty() && select(agents, name).equals(List.of(agent))))
+        var agents = Json.elements(master.get(NAMES).json().path("agents"));
+        var byId = new HashMap<String, JsonNode>();
+        var byName = new HashMap<String, List<JsonNode>>();
+        for (var agent : agents) {
+            byId.putIfAbsent(agent.path("id").asText(), agent);
+            namesOf(agent)
+                    .distinct()
+                    .forEach(name -> byName.computeIfAbsent(name, absent -> new ArrayList<>())
+                            .add(agent));
+        }
+        return id -> Stream.ofNullable(byId.get(id))
+                .flatMap(agent -> namesOf(agent)
+                        .filter(name -> select(byName.getOrDefault(name, List.of()), name)
+                                .equals(List.of(agent))))
                 .findFirst()
                 .orElse(id);
+    }
+
+    private static Stream<String> namesOf(JsonNode agent) {
+        var id = agent.path("id").asText();
+        return Stream.of(agent.path("hostname").asText(), id.substring(id.lastIndexOf('-') + 1))
+                .filter(name -> !name.isEmpty());
     }
 
     /** A host that joins again after it was marked gone has two agents. Its name then means the new one. */

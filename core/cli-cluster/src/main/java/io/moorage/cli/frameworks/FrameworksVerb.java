@@ -21,7 +21,7 @@ public final class FrameworksVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
-        Answer state = master().get("/moorage/v1/state")
+        Answer state = master().get("/moorage/v1/state?omitTasks=true")
                 .orFail("Cannot list the frameworks.", "Run 'moor doctor' to diagnose the problem.");
         JsonNode frameworks = state.json().path("frameworks");
         answer(Json.object().set("frameworks", frameworks));

@@ -30,7 +30,7 @@ public final class EventsVerb extends AskingVerb {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     private static final String PATH = "/moorage/v1/events";
-    private static final String STATE = "/moorage/v1/state?partial=true";
+    private static final String STATE = "/moorage/v1/state?partial=true&omitTasks=true";
     private static final String RESET = "reset";
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);

@@ -79,8 +79,6 @@ public final class ExplainVerb extends AskingVerb {
                 .toList();
         List<WaitingWork> works =
                 Stream.of(FRAMEWORK, ROLE).anyMatch(this::meant) ? List.of() : offering.work(id, kind);
-        List<String> frameworks = kind.isEmpty() || meant(FRAMEWORK) ? offering.frameworks(id) : List.of();
-        Optional<OfferExplanation> role = kind.isEmpty() || meant(ROLE) ? offering.role(id, agent) : Optional.empty();
         // A plugin's framework often has the same name as its first workload.
         if (workloads.size() == 1
                 && works.stream()
@@ -89,6 +87,8 @@ public final class ExplainVerb extends AskingVerb {
             workloads.getFirst().explain(this, printer);
             return;
         }
+        List<String> frameworks = kind.isEmpty() || meant(FRAMEWORK) ? offering.frameworks(id) : List.of();
+        Optional<OfferExplanation> role = kind.isEmpty() || meant(ROLE) ? offering.role(id, agent) : Optional.empty();
         requireOne(workloads, works, frameworks, role);
         // A task's work is that of its workload, which has a fuller explanation.
         var owner = works.stream()

@@ -35,7 +35,7 @@ record HostWarnings(MasterClient master) {
         if (networks.isEmpty()) {
             return List.of();
         }
-        var agents = master.get("/moorage/v1/state?partial=true")
+        var agents = master.get("/moorage/v1/state?partial=true&omitTasks=true")
                 .json()
                 .path("agents")
                 .valueStream()

@@ -23,6 +23,15 @@ record ListedTask(KindClient client, Task task) implements SingleTask {
                 .toList();
     }
 
+    /** Returns the tasks that this text is or abbreviates, from the plugins that respond. */
+    static List<ListedTask> meantBy(List<KindClient> kinds, String text) {
+        return kinds.stream()
+                .flatMap(kind -> Listing.orEmpty(() -> kind.tasksStartingWith(text), ignored -> {}).stream()
+                        .map(json -> new ListedTask(kind, new Task(json))))
+                .filter(listed -> listed.task().isMeantBy(text))
+                .toList();
+    }
+
     String workload() {
         return task.json().path("workload").asText();
     }
@@ -53,7 +62,10 @@ record ListedTask(KindClient client, Task task) implements SingleTask {
         verb.say("  workload    " + client.reference(workload()));
         verb.say("  host        " + task.host() + (task.ports().isEmpty() ? "" : ", port " + task.ports()));
         verb.say("  started     " + verb.ago(task.json().path("startedAt")));
-        var own = verb.json() ? client.output("tasks", "") : Optional.<ObjectNode>empty();
+        // An earlier release has this output only for all workloads.
+        var own = verb.json()
+                ? client.output("tasks", workload()).or(() -> client.output("tasks", ""))
+                : Optional.<ObjectNode>empty();
         printErrors(
                 verb,
                 own.stream()

@@ -113,9 +113,7 @@ public final class WorkloadResolver {
     private List<Workload> search(List<KindClient> served, String id, List<FailedException> unavailable) {
         var matches = new ArrayList<Workload>();
         if (!id.contains("/") && !id.isEmpty()) {
-            ListedTask.all(served, ignored -> {}).stream()
-                    .filter(listed -> listed.task().isMeantBy(id))
-                    .forEach(matches::add);
+            matches.addAll(ListedTask.meantBy(served, id));
             var exact = matches.stream()
                     .filter(task -> task.id().equals(id))
                     .findFirst()
@@ -139,10 +137,11 @@ public final class WorkloadResolver {
             return found.stream().findFirst();
         }
         var list = found.stream().limit(LISTED_MAX).map(Workload::label).collect(Collectors.joining("\n"));
+        var bound = found.size() < KindClient.MATCHES_MAX ? "" : "at least ";
         int more = found.size() - LISTED_MAX;
         throw FailedException.refused(
-                "'%s' is ambiguous: %d matches.".formatted(id, found.size()),
-                list + (more > 0 ? "\nand %d more".formatted(more) : ""),
+                "'%s' is ambiguous: %s%d matches.".formatted(id, bound, found.size()),
+                list + (more > 0 ? "\nand %s%d more".formatted(bound, more) : ""),
                 "Use a longer, unique ID, or KIND:ID.");
     }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -73,7 +74,17 @@ public final class FairShares {
             AllocationConfig config,
             Map<FrameworkId, ? extends Map<String, Demand>> demands,
             Instant now) {
-        return new FairShares(state, config, demands, now, false);
+        return of(state, config, demands, now, LiveAgent::uses);
+    }
+
+    /** Does the same with a cheaper source of each agent's uses. */
+    public static FairShares of(
+            ClusterState state,
+            AllocationConfig config,
+            Map<FrameworkId, ? extends Map<String, Demand>> demands,
+            Instant now,
+            Function<LiveAgent, List<ResourceUse>> uses) {
+        return new FairShares(state, config, demands, now, false, uses);
     }
 
     /**
@@ -85,7 +96,7 @@ public final class FairShares {
             AllocationConfig config,
             Map<FrameworkId, ? extends Map<String, Demand>> demands,
             Instant now) {
-        return new FairShares(state, config, demands, now, true);
+        return new FairShares(state, config, demands, now, true, LiveAgent::uses);
     }
 
     private FairShares(
@@ -93,7 +104,8 @@ public final class FairShares {
             AllocationConfig config,
             Map<FrameworkId, ? extends Map<String, Demand>> demands,
             Instant now,
-            boolean revocable) {
+            boolean revocable,
+            Function<LiveAgent, List<ResourceUse>> uses) {
         var agents = state.offerableAgents();
         var ofCluster = state.decided().clusterResources().total();
         axes = new Axes(agents.stream().map(LiveAgent::info), ofCluster);
@@ -114,7 +126,7 @@ public final class FairShares {
                     axes.regular(
                             agent.unused().filter(kind -> !kind.reservations().isEmpty())),
                     -1);
-            for (var use : agent.uses()) {
+            for (var use : uses.apply(agent)) {
                 move(new Claimant(use.frameworkId(), use.role()), axes.regular(use.resources()), 1);
             }
         }

@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * What counts against the quotas of roles: what their frameworks hold in tasks that are not over and in outstanding offers, and what is
@@ -16,13 +17,18 @@ import java.util.TreeMap;
  */
 public record Holdings(Map<Role, Resources> used, Map<Role, Resources> offered, Map<Role, Resources> reserved) {
     public static Holdings of(ClusterState state) {
+        return of(state, LiveAgent::uses);
+    }
+
+    /** Does the same with a cheaper source of each agent's uses. */
+    public static Holdings of(ClusterState state, Function<LiveAgent, List<ResourceUse>> uses) {
         var used = new TreeMap<Role, Resources>(Role.BY_TREE);
         var offered = new TreeMap<Role, Resources>(Role.BY_TREE);
         var reserved = new TreeMap<Role, Resources>(Role.BY_TREE);
         for (var agent : state.agents()) {
             reserved(agent.info().resources())
                     .forEach((role, amounts) -> reserved.merge(role, amounts, Resources::plus));
-            for (var use : agent.uses()) {
+            for (var use : uses.apply(agent)) {
                 if (state.live().framework(use.frameworkId()).isPresent()) {
                     used.merge(use.role(), counted(use.resources()).scalars(), Resources::plus);
                 }

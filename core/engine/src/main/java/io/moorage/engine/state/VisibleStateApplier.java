@@ -177,9 +177,10 @@ public final class VisibleStateApplier {
     }
 
     private LiveAgent seen(LiveAgent agent) {
-        PMap<TaskKey, LiveTask> tasks = agent.tasks();
+        // In a large cluster, a tenant sees few of an agent's tasks.
+        PMap<TaskKey, LiveTask> tasks = HashTreePMap.empty();
         for (var task : agent.tasks().values()) {
-            tasks = visible(task.key().frameworkId(), task.role()) ? tasks : tasks.minus(task.key());
+            tasks = visible(task.key().frameworkId(), task.role()) ? tasks.plus(task.key(), task) : tasks;
         }
         return new LiveAgent(
                 agent.id(),

@@ -7,6 +7,7 @@ import io.moorage.api.Value.Scalar;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Holdings;
 import io.moorage.engine.state.Sight;
+import io.moorage.master.taskindex.AgentTasks;
 import io.moorage.workload.offer.RoleClaim;
 import java.util.HashMap;
 import java.util.List;
@@ -130,7 +131,7 @@ final class QuotaCauses {
 
     private Resources revocableWithin(Role role) {
         return Resources.sum(state.agents().stream()
-                .flatMap(agent -> agent.uses().stream())
+                .flatMap(agent -> AgentTasks.uses(agent).stream())
                 .filter(use -> use.role().within(role) && use.resources().anyRevocable())
                 .filter(use -> state.live()
                         .framework(use.frameworkId())
@@ -217,7 +218,7 @@ final class QuotaCauses {
 
     private long consumed(Role role, String resource) {
         if (holdings == null) {
-            holdings = Holdings.of(state);
+            holdings = Holdings.of(state, AgentTasks::uses);
         }
         return consumed.computeIfAbsent(role, holdings::usedWithin).flattened().thousandths(resource);
     }

@@ -23,6 +23,7 @@ import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.state.Sight;
+import io.moorage.master.taskindex.AgentTasks;
 import io.moorage.protocol.api.SharingApi.WaitingDemand;
 import io.moorage.workload.kind.ListEntry;
 import java.time.Instant;
@@ -131,7 +132,7 @@ public final class Remedies {
     /** Returns the shares of all roles, including hidden ones. */
     public FairShares shares() {
         if (shares == null) {
-            shares = FairShares.of(state, config.allocation(), status.demands(), now);
+            shares = FairShares.of(state, config.allocation(), status.demands(), now, AgentTasks::uses);
         }
         return shares;
     }

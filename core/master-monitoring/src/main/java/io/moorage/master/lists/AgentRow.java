@@ -7,6 +7,7 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.reclaim.Lending;
 import io.moorage.master.reclaim.ReclaimStatus;
+import io.moorage.master.taskindex.AgentTasks;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.list.Listing;
 import java.util.Comparator;
@@ -83,9 +84,10 @@ public final class AgentRow {
     private static long countTasks(Viewer viewer, LiveAgent agent) {
         return viewer.seesAll()
                 ? agent.tasks().size()
-                : agent.tasks().values().stream()
-                        .filter(task -> viewer.seesTasks(task.key().frameworkId(), task.role()))
-                        .count();
+                : AgentTasks.of(agent).groups().stream()
+                        .filter(group -> viewer.seesTasks(group.frameworkId(), group.role()))
+                        .mapToLong(group -> group.tasks().size())
+                        .sum();
     }
 
     private static String searchText(LiveAgent agent) {

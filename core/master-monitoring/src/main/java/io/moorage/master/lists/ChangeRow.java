@@ -46,14 +46,10 @@ record ChangeRow(Instant at, Notice notice, String agent, String kind, String wo
         }
         var text = ChangeText.of(viewer.state().decided());
         tasks.failures(viewer).limit(TASKS_MAX).forEach(row -> {
-            var task = row.task();
-            var update = task.statuses().getLast();
+            var agent = row.place().agentId();
+            var update = row.update().orElseThrow();
             rows.add(new ChangeRow(
-                    update.timestamp(),
-                    text.update(task.key(), task.agentId(), update),
-                    task.agentId().value(),
-                    row.kind(),
-                    row.workload()));
+                    update.timestamp(), text.update(row.key(), agent, update), agent.value(), row.kind(), row.workload()));
         });
         for (var row : workloads) {
             for (var event : row.events()) {

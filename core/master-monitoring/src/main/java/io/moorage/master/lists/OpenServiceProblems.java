@@ -5,29 +5,28 @@ import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.notice.Subject;
 import io.moorage.engine.state.LiveAgent;
-import io.moorage.engine.state.LiveTask;
+import io.moorage.master.taskindex.AgentTasks;
 import java.util.List;
 
 /** Finds the roles whose services should be protected, but already ran on an agent that cannot do so. */
 final class OpenServiceProblems {
     private OpenServiceProblems() {}
 
-    /** Visits only the tasks of such agents. */
     static List<Problem> find(Viewer viewer, ServiceProtection protection) {
         return viewer.state().agents().stream()
                 .filter(agent -> !agent.info().filtersPorts())
-                .flatMap(agent -> agent.tasks().values().stream()
-                        .filter(task -> protection.protects(task.role()) && isVisibleService(viewer, task))
-                        .map(LiveTask::role)
+                .flatMap(agent -> AgentTasks.of(agent).groups().stream()
+                        .filter(group -> protection.protects(group.role()) && isVisibleService(viewer, group))
+                        .map(AgentTasks.Group::role)
                         .distinct()
                         .map(role -> problem(agent, role)))
                 .toList();
     }
 
-    private static boolean isVisibleService(Viewer viewer, LiveTask task) {
-        var framework = task.key().frameworkId();
-        return !task.latest().terminal()
-                && viewer.seesTasks(framework, task.role())
+    private static boolean isVisibleService(Viewer viewer, AgentTasks.Group group) {
+        var framework = group.frameworkId();
+        return group.tasks().stream().anyMatch(task -> !task.latest().terminal())
+                && viewer.seesTasks(framework, group.role())
                 && viewer.state()
                         .decided()
                         .framework(framework)

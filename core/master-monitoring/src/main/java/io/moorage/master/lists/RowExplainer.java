@@ -1,11 +1,11 @@
 package io.moorage.master.lists;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.task.TaskPreparation;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.explain.Cause;
 import io.moorage.master.explain.Remedies;
 import io.moorage.master.explain.WorkloadCauses;
+import io.moorage.master.taskindex.AgentTasks;
 import io.moorage.master.workloads.WorkloadRow;
 import io.moorage.protocol.api.ExplainApi.WorkloadCause;
 import io.moorage.protocol.api.ExplainApi.WorkloadExplanation;
@@ -51,16 +51,13 @@ final class RowExplainer {
                                 .merge(agent.id().value(), agent.usesVolume(task), Boolean::logicalOr)));
         viewer.state().agents().stream()
                 .filter(LiveAgent::connected)
-                .forEach(agent -> agent.tasks()
-                        .values()
-                        .forEach(task -> task.status()
-                                .filter(status -> task.latest() == status.state() && TaskPreparation.isReport(status))
-                                .ifPresent(status -> preparations
-                                        .computeIfAbsent(tasks.kindAndWorkload(task), key -> new ArrayList<>())
-                                        .add(new Cause(
-                                                Cause.Type.STATUS,
-                                                "%s: %s".formatted(agent.info().hostname(), status.message()),
-                                                "")))));
+                .forEach(agent -> AgentTasks.of(agent).preparing().forEach(task -> preparations
+                        .computeIfAbsent(tasks.kindAndWorkload(task), key -> new ArrayList<>())
+                        .add(new Cause(
+                                Cause.Type.STATUS,
+                                agent.info().hostname() + ": "
+                                        + task.status().orElseThrow().message(),
+                                ""))));
     }
 
     /** Returns the row with its first cause as the message. */

@@ -1,11 +1,17 @@
 package io.moorage.master.lists;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.AgentId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.engine.notice.ChangeText;
+import io.moorage.engine.state.LiveTask;
+import io.moorage.master.history.ClusterHistory;
 import io.moorage.master.history.RecordedTask;
 import io.moorage.master.reclaim.Lending;
 import io.moorage.master.workloads.Filters;
@@ -16,29 +22,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An active or ended task. The kind and workload are empty if it has no known workload. */
-record TaskRow(
-        RecordedTask task,
-        String framework,
-        String hostname,
-        String kind,
-        String workload,
-        boolean mayBeStep,
-        String status,
-        @Nullable Instant updatedAt) {
+/**
+ * An active or ended task. There can be a million, so a row holds only what every page needs of it, and the rest is read for
+ * those that a page shows.
+ */
+abstract sealed class TaskRow {
     private static final int MESSAGE_LENGTH_MAX = 300;
 
     static final Listing<TaskRow> LIST = new Listing<>(
                     "-updatedAt", Comparator.comparing(TaskRow::id).thenComparing(TaskRow::frameworkId))
             .search(row -> List.of(
                     row.id(),
-                    row.task.name(),
-                    row.workload,
-                    row.framework,
-                    row.hostname,
-                    row.task.role().value()))
+                    row.info().name(),
+                    row.workload(),
+                    row.framework(),
+                    row.hostname(),
+                    row.role().value()))
             .status(
                     TaskRow::status,
                     List.of(
@@ -52,30 +54,175 @@ record TaskRow(
                             "killed",
                             "finished"))
             .filter("kind", Filters.anyOf(TaskRow::kind))
-            .filter("role", Filters.withinRole(row -> row.task.role()))
+            .filter("role", Filters.withinRole(TaskRow::role))
             .filter(
                     "workload",
-                    id -> row -> row.workload.equals(id)
-                            || (row.mayBeStep && row.task.name().equals(id)))
-            .equal("agent", row -> row.task.agentId().value())
+                    id -> row -> row.workload().equals(id)
+                            || (row.place.owner().hasSteps() && row.info().name().equals(id)))
+            .equal("agent", row -> row.place.agentId().value())
             .equal("framework", TaskRow::frameworkId)
-            .choice("phase", row -> row.task.state().terminal() ? "ended" : "active", List.of("active", "ended"))
+            .choice("phase", row -> row.state().terminal() ? "ended" : "active", List.of("active", "ended"))
             // A task without an update has just been launched.
             .sort("updatedAt", row -> Objects.requireNonNullElse(row.updatedAt, Instant.MAX))
             .sort("id", TaskRow::id)
-            .sort("name", row -> row.task.name())
+            .sort("name", row -> row.info().name())
             .sort("workload", TaskRow::workload)
             .sort("framework", TaskRow::framework)
             .sort("hostname", TaskRow::hostname)
-            .sort("role", row -> row.task.role().value())
+            .sort("role", row -> row.role().value())
             .sort("cpus", row -> row.resources().thousandths(Resources.CPUS))
             .sort("mem", row -> row.resources().thousandths(Resources.MEM));
 
-    static String status(RecordedTask task, boolean killing) {
-        return switch (task.state()) {
+    private final Place place;
+    private final String status;
+    private final @Nullable Instant updatedAt;
+
+    /** Derived when a page first needs it. Threads that race store the same value. */
+    private @Nullable String workload;
+
+    /** What the tasks of one framework on one agent have in common. */
+    record Place(TaskSource.Owner owner, AgentId agentId, String hostname, ClusterHistory history) {}
+
+    /** A task of the state. */
+    static final class Live extends TaskRow {
+        private final LiveTask task;
+
+        Live(Place place, LiveTask task, boolean killing) {
+            super(place, task.latest(), task.status(), killing);
+            this.task = task;
+        }
+
+        @Override
+        TaskKey key() {
+            return task.key();
+        }
+
+        @Override
+        TaskInfo info() {
+            return task.info();
+        }
+
+        @Override
+        Role role() {
+            return task.role();
+        }
+
+        @Override
+        TaskState state() {
+            return task.latest();
+        }
+
+        @Override
+        Optional<TaskStatus> update() {
+            return task.status();
+        }
+
+        /** Adds the latest update if the history has not recorded it yet. */
+        @Override
+        List<TaskStatus> updates() {
+            var known = place().history().story(task).statuses();
+            var missing =
+                    update().filter(last -> last.timestamp().isAfter(known.getLast().timestamp()));
+            return Stream.concat(known.stream(), missing.stream()).toList();
+        }
+    }
+
+    /** An ended or unreachable task. */
+    static final class Past extends TaskRow {
+        private final RecordedTask task;
+
+        Past(Place place, RecordedTask task, boolean killing) {
+            super(place, task.state(), last(task.statuses()), killing);
+            this.task = task;
+        }
+
+        @Override
+        TaskKey key() {
+            return task.key();
+        }
+
+        @Override
+        TaskInfo info() {
+            return task.info();
+        }
+
+        @Override
+        Role role() {
+            return task.role();
+        }
+
+        @Override
+        TaskState state() {
+            return task.state();
+        }
+
+        @Override
+        Optional<TaskStatus> update() {
+            return last(task.statuses());
+        }
+
+        @Override
+        List<TaskStatus> updates() {
+            return task.statuses();
+        }
+    }
+
+    private TaskRow(Place place, TaskState state, Optional<TaskStatus> update, boolean killing) {
+        this.place = place;
+        status = status(state, update.isEmpty() || update.get().healthy().orElse(true), killing);
+        updatedAt = update.isEmpty() ? null : update.get().timestamp();
+    }
+
+    abstract TaskKey key();
+
+    abstract TaskInfo info();
+
+    abstract Role role();
+
+    abstract TaskState state();
+
+    /** Returns the latest update. */
+    abstract Optional<TaskStatus> update();
+
+    /** Returns the known updates, the oldest first. */
+    abstract List<TaskStatus> updates();
+
+    Place place() {
+        return place;
+    }
+
+    String status() {
+        return status;
+    }
+
+    private String framework() {
+        return place.owner().name();
+    }
+
+    private String hostname() {
+        return place.hostname();
+    }
+
+    /** Is empty if the task has no known workload. */
+    String kind() {
+        return place.owner().kind(info());
+    }
+
+    /** Is empty if the task has no known workload. */
+    String workload() {
+        var known = workload;
+        if (known == null) {
+            known = place.owner().workload(info()).intern();
+            workload = known;
+        }
+        return known;
+    }
+
+    private static String status(TaskState state, boolean healthy, boolean killing) {
+        return switch (state) {
             case TASK_STAGING, TASK_STARTING -> killing ? "killing" : "staging";
             case TASK_RUNNING -> {
-                var health = latest(task).flatMap(TaskStatus::healthy).orElse(true) ? "running" : "unhealthy";
+                var health = healthy ? "running" : "unhealthy";
                 yield killing ? "killing" : health;
             }
             case TASK_KILLING -> "killing";
@@ -87,49 +234,48 @@ record TaskRow(
         };
     }
 
-    static Optional<TaskStatus> latest(RecordedTask task) {
-        return task.statuses().isEmpty()
-                ? Optional.empty()
-                : Optional.of(task.statuses().getLast());
+    private static Optional<TaskStatus> last(List<TaskStatus> updates) {
+        return updates.isEmpty() ? Optional.empty() : Optional.of(updates.getLast());
     }
 
     String id() {
-        return task.key().taskId().value();
+        return key().taskId().value();
     }
 
     String frameworkId() {
-        return task.key().frameworkId().value();
+        return key().frameworkId().value();
     }
 
     boolean visibleTo(Viewer viewer) {
-        return viewer.seesTasks(task.key().frameworkId(), task.role());
+        return viewer.seesTasks(key().frameworkId(), role());
     }
 
     private Resources resources() {
-        return task.info().resources().flattened();
+        return info().resources().flattened();
     }
 
     ObjectNode toJson() {
+        var updates = updates();
         var json = JsonText.object()
                 .put("id", id())
-                .put("name", task.name())
+                .put("name", info().name())
                 .put("frameworkId", frameworkId())
-                .put("framework", framework)
-                .put("agentId", task.agentId().value())
-                .put("hostname", hostname)
-                .put("role", task.role().value())
-                .put("state", task.state().name())
+                .put("framework", framework())
+                .put("agentId", place.agentId().value())
+                .put("hostname", hostname())
+                .put("role", role().value())
+                .put("state", state().name())
                 .put("status", status)
-                .put("revocable", Lending.revocable(task.info()));
-        if (!workload.isEmpty()) {
-            json.put("kind", kind).put("workload", workload);
+                .put("revocable", Lending.revocable(info()));
+        if (!workload().isEmpty()) {
+            json.put("kind", kind()).put("workload", workload());
         }
         Amounts.of(resources()).writeTo(json, "resources");
-        task.statuses().stream()
+        updates.stream()
                 .filter(update -> update.state() == TaskState.TASK_STARTING || update.state() == TaskState.TASK_RUNNING)
                 .findFirst()
                 .ifPresent(update -> json.put("startedAt", update.timestamp().toString()));
-        latest(task).ifPresent(update -> {
+        last(updates).ifPresent(update -> {
             json.put("updatedAt", update.timestamp().toString());
             json.put(
                     "message",
@@ -142,7 +288,7 @@ record TaskRow(
     /** The command is included only on request, because the right to list tasks does not cover it. */
     ObjectNode toDetailJson(boolean withCommand) {
         var json = toJson();
-        var info = task.info();
+        var info = info();
         info.labels().forEach(json.putObject("labels")::put);
         info.container().filter(ContainerInfo::hasImage).ifPresent(container -> json.put("image", container.image()));
         info.container().flatMap(ContainerInfo::imageUser).ifPresent(user -> json.put("imageUser", user));
@@ -159,7 +305,7 @@ record TaskRow(
             json.put("ports", resources().ports().toString());
         }
         var events = json.putArray("events");
-        for (var update : task.statuses()) {
+        for (var update : updates()) {
             var event = events.addObject()
                     .put("at", update.timestamp().toString())
                     .put("state", update.state().name())

@@ -2,23 +2,34 @@ package io.moorage.master.lists;
 
 import io.moorage.api.AgentId;
 import io.moorage.engine.change.Claimant;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.master.taskindex.AgentTasks;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** All tasks of one moment, with totals by framework and role. It is not changed once it is shared. */
+/** All tasks of one moment, with totals by framework and role. Thread-safe. */
 final class TaskSnapshot {
     private static final Duration LIFETIME_PER_TASK = Duration.ofSeconds(2).dividedBy(100_000);
 
+    /** A reload visits only the agents that have changed, so even the largest snapshot is cheap to renew. */
+    private static final Duration LIFETIME_MAX = Duration.ofSeconds(2);
+
     private final TaskSource source;
-    private final TaskTotals all = new TaskTotals();
-    private final Map<AgentId, TaskTotals> byAgent = new HashMap<>();
+    private final List<TaskTotals> parts = new ArrayList<>();
+    private final Map<AgentId, List<TaskTotals>> byAgent = new HashMap<>();
+
+    /** Only some pages need them. */
+    private @Nullable Map<Claimant, Allocation> allocations;
 
     /** Reads only the agents that have changed since the previous snapshot. */
     TaskSnapshot(TaskSource source, Optional<TaskSnapshot> previous) {
@@ -28,17 +39,25 @@ final class TaskSnapshot {
         for (var agent : source.state().agents()) {
             var totals = previous.filter(earlier -> unchanged.test(agent))
                     .map(earlier -> earlier.byAgent.get(agent.id()))
-                    .orElseGet(() -> TaskTotals.of(source, agent));
+                    .orElseGet(() -> read(source, agent));
             byAgent.put(agent.id(), totals);
-            all.addAll(totals);
+            parts.addAll(totals);
         }
-        source.removed().forEach(all::add);
-        all.failures.sort(Comparator.comparing((TaskRow row) -> Objects.requireNonNull(row.updatedAt()))
-                .reversed());
+        source.removed()
+                .collect(Collectors.groupingBy(row -> new Claimant(row.key().frameworkId(), row.role())))
+                .forEach((holder, rows) -> parts.add(TaskTotals.of(holder.frameworkId(), holder.role(), rows)));
+    }
+
+    private static List<TaskTotals> read(TaskSource source, LiveAgent agent) {
+        return AgentTasks.of(agent).groups().stream()
+                .map(group -> TaskTotals.of(group.frameworkId(), group.role(), source.rows(agent, group)))
+                .toList();
     }
 
     Duration lifetime() {
-        return LIFETIME_PER_TASK.multipliedBy(all.rows.size());
+        var lifetime = LIFETIME_PER_TASK.multipliedBy(
+                parts.stream().mapToLong(part -> part.rows().size()).sum());
+        return lifetime.compareTo(LIFETIME_MAX) < 0 ? lifetime : LIFETIME_MAX;
     }
 
     /** Returns false if some agents had not reported their tasks since the election. */
@@ -46,19 +65,46 @@ final class TaskSnapshot {
         return source.state().unknownAgents().isEmpty();
     }
 
-    List<TaskRow> rows(Viewer viewer) {
-        return viewer.seesAll()
-                ? all.rows
-                : all.rows.stream().filter(row -> row.visibleTo(viewer)).toList();
+    Iterable<TaskRow> rows(Viewer viewer) {
+        return () -> visible(viewer).flatMap(part -> part.rows().stream()).iterator();
     }
 
     /** Returns the tasks whose latest update is bad news, the newest first. */
     Stream<TaskRow> failures(Viewer viewer) {
-        return all.failures.stream().filter(row -> row.visibleTo(viewer));
+        return visible(viewer)
+                .flatMap(part -> part.failures().stream())
+                .sorted(Comparator.comparing(
+                                (TaskRow row) -> row.update().orElseThrow().timestamp())
+                        .reversed());
+    }
+
+    private Stream<TaskTotals> visible(Viewer viewer) {
+        return parts.stream()
+                .filter(part -> viewer.seesTasks(
+                        part.holder().frameworkId(), part.holder().role()));
+    }
+
+    private synchronized Map<Claimant, Allocation> allocations() {
+        if (allocations == null) {
+            var sums = new HashMap<Claimant, Allocation>();
+            Function<Claimant, Allocation> of = holder -> sums.computeIfAbsent(holder, absent -> new Allocation());
+            for (var part : parts) {
+                part.active()
+                        .forEach((status, count) ->
+                                of.apply(part.holder()).tasksByStatus.merge(status, count, Integer::sum));
+            }
+            for (var agent : source.state().agents()) {
+                for (var use : AgentTasks.uses(agent)) {
+                    of.apply(new Claimant(use.frameworkId(), use.role())).hold(agent, use.resources());
+                }
+            }
+            allocations = sums;
+        }
+        return allocations;
     }
 
     void forEachAllocation(Viewer viewer, BiConsumer<Claimant, Allocation> action) {
-        all.allocations.forEach((holder, allocation) -> {
+        allocations().forEach((holder, allocation) -> {
             if (viewer.seesTasks(holder.frameworkId(), holder.role())) {
                 action.accept(holder, allocation);
             }

@@ -5,7 +5,6 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
-import io.moorage.api.TaskStatus;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
@@ -16,6 +15,7 @@ import io.moorage.link.WorkloadName;
 import io.moorage.master.history.ClusterHistory;
 import io.moorage.master.history.RecordedTask;
 import io.moorage.master.plugins.status.PluginListing;
+import io.moorage.master.taskindex.AgentTasks;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,8 +32,12 @@ final class TaskSource {
     private final Map<FrameworkId, Owner> owners = new HashMap<>();
 
     /** A framework. It has no kinds unless it is a plugin that serves some. */
-    private record Owner(String name, List<String> kinds, PluginTraits traits) {
+    record Owner(String name, List<String> kinds, PluginTraits traits) {
         static final Owner UNKNOWN = new Owner("", List.of(), PluginTraits.NONE);
+
+        boolean hasSteps() {
+            return traits.naming() == Naming.STEPS;
+        }
 
         String kind(TaskInfo task) {
             if (kinds.isEmpty()) {
@@ -69,39 +73,35 @@ final class TaskSource {
     /** Returns whether an agent's rows would be the same as those of an earlier source. */
     Predicate<LiveAgent> unchangedSince(TaskSource earlier) {
         boolean sameOwners = owners.equals(earlier.owners);
-        var killing = state.decided().killIntents().keySet().stream()
-                .flatMap(key -> current(key).stream())
-                .map(LiveTask::agentId)
-                .collect(Collectors.toSet());
+        var killing = Stream.concat(killingAgents(), earlier.killingAgents()).collect(Collectors.toSet());
         return agent -> sameOwners && !killing.contains(agent.id()) && earlier.hasSame(agent);
     }
 
-    @SuppressWarnings("ReferenceEquality") // States share their unchanged agents, and equals would visit every task.
+    private Stream<AgentId> killingAgents() {
+        return state.decided().killIntents().keySet().stream()
+                .flatMap(key -> current(key).stream())
+                .map(LiveTask::agentId);
+    }
+
+    /** An agent's reports of its disk and its use change it all the time, but not its tasks. */
+    @SuppressWarnings("ReferenceEquality") // States share their unchanged parts, and equals would visit every task.
     private boolean hasSame(LiveAgent agent) {
-        return state.agent(agent.id()).filter(known -> known == agent).isPresent();
+        return state.agent(agent.id())
+                .filter(known -> known.tasks() == agent.tasks()
+                        && known.info().hostname().equals(agent.info().hostname()))
+                .isPresent();
     }
 
-    Stream<TaskRow> on(LiveAgent agent) {
-        return agent.tasks().values().stream()
-                .map(task -> row(story(task), agent.info().hostname()));
+    List<TaskRow> rows(LiveAgent agent, AgentTasks.Group group) {
+        var place = place(group.frameworkId(), agent.id());
+        return group.tasks().stream()
+                .<TaskRow>map(task -> new TaskRow.Live(place, task, killing(task.key())))
+                .toList();
     }
 
-    /** Adds the latest update if the history has not recorded it yet, because the row may be reused for long. */
-    private RecordedTask story(LiveTask task) {
-        var story = history.story(task);
-        var missing = task.status()
-                .filter(update ->
-                        update.timestamp().isAfter(story.statuses().getLast().timestamp()));
-        return missing.isEmpty()
-                ? story
-                : new RecordedTask(
-                        task.key(),
-                        task.info(),
-                        task.role(),
-                        task.agentId(),
-                        task.latest(),
-                        Stream.concat(story.statuses().stream(), missing.stream())
-                                .toList());
+    private boolean killing(TaskKey key) {
+        var intents = state.decided().killIntents();
+        return !intents.isEmpty() && intents.containsKey(key);
     }
 
     /** Returns the ended and unreachable tasks. */
@@ -118,11 +118,11 @@ final class TaskSource {
 
     Optional<TaskRow> find(TaskKey key) {
         return current(key)
-                .map(this::story)
+                .<TaskRow>map(task -> new TaskRow.Live(place(key.frameworkId(), task.agentId()), task, killing(key)))
                 .or(() -> past(key.frameworkId())
                         .filter(task -> task.key().equals(key))
-                        .findFirst())
-                .map(this::row);
+                        .findFirst()
+                        .map(this::row));
     }
 
     private Optional<LiveTask> current(TaskKey key) {
@@ -142,25 +142,14 @@ final class TaskSource {
     }
 
     private TaskRow row(RecordedTask task) {
-        return row(
-                task,
-                state.decided()
-                        .agent(task.agentId())
-                        .map(AdmittedAgent::hostname)
-                        .orElse(""));
+        return new TaskRow.Past(place(task.key().frameworkId(), task.agentId()), task, killing(task.key()));
     }
 
-    private TaskRow row(RecordedTask task, String hostname) {
-        var owner = owners.getOrDefault(task.key().frameworkId(), Owner.UNKNOWN);
-        return new TaskRow(
-                task,
-                owner.name,
-                hostname,
-                owner.kind(task.info()),
-                owner.workload(task.info()),
-                owner.traits.naming() == Naming.STEPS,
-                TaskRow.status(task, state.decided().killIntents().containsKey(task.key())),
-                TaskRow.latest(task).map(TaskStatus::timestamp).orElse(null));
+    private TaskRow.Place place(FrameworkId framework, AgentId agent) {
+        var hostname = state.agent(agent)
+                .map(live -> live.info().hostname())
+                .or(() -> state.decided().agent(agent).map(AdmittedAgent::hostname));
+        return new TaskRow.Place(owners.getOrDefault(framework, Owner.UNKNOWN), agent, hostname.orElse(""), history);
     }
 
     /** Returns the kind and the ID of a task's workload. */

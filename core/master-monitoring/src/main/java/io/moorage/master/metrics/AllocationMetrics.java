@@ -12,6 +12,7 @@ import io.moorage.master.history.ClusterHistory;
 import io.moorage.master.history.Tally;
 import io.moorage.master.reclaim.Lending;
 import io.moorage.master.reclaim.LentHoldings;
+import io.moorage.master.taskindex.AgentTasks;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ public final class AllocationMetrics {
         }
         var byRole = new HashMap<Role, Resources>(VolumeDisk.byRole(state));
         for (var agent : state.agents()) {
-            agent.uses()
+            AgentTasks.uses(agent)
                     .forEach(use -> byRole.merge(
                             use.role(),
                             Lending.allocated(agent, use.resources()).scalars(),

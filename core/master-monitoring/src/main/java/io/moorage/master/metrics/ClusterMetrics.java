@@ -10,7 +10,7 @@ import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.VolumeDisk;
 import io.moorage.master.reclaim.Lending;
-import java.util.EnumMap;
+import io.moorage.master.taskindex.AgentTasks;
 import java.util.Optional;
 
 /** The metrics of agents, tasks and quotas. A standby publishes an empty state, so sums over all masters are correct. */
@@ -78,12 +78,10 @@ public final class ClusterMetrics {
     }
 
     private static void addTasks(Scrape scrape, ClusterState state) {
-        var counts = new EnumMap<TaskState, Integer>(TaskState.class);
-        for (var agent : state.agents()) {
-            agent.tasks().values().forEach(task -> counts.merge(task.latest(), 1, Integer::sum));
-        }
+        var agents = state.agents().stream().map(AgentTasks::of).toList();
         for (var each : TaskState.values()) {
-            scrape.gauge("moorage_tasks", "Tasks by state.", counts.getOrDefault(each, 0), "state", each.name());
+            int count = agents.stream().mapToInt(tasks -> tasks.count(each)).sum();
+            scrape.gauge("moorage_tasks", "Tasks by state.", count, "state", each.name());
         }
     }
 
@@ -94,7 +92,7 @@ public final class ClusterMetrics {
         if (roles.isEmpty()) {
             return;
         }
-        var holdings = Holdings.of(state);
+        var holdings = Holdings.of(state, AgentTasks::uses);
         for (var role : roles) {
             var name = role.role().value();
             role.quota()

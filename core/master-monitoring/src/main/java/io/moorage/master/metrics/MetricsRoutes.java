@@ -92,8 +92,7 @@ public record MetricsRoutes(
         var visible = published.seenBy(sight).state();
         AllocationMetrics.collect(scrape, visible, clusterHistory);
         SharingMetrics.collect(scrape, published.state(), master.loop(), sight);
-        ReclaimMetrics.collectCluster(scrape, published.state(), usage);
-        ReclaimMetrics.collectRoles(scrape, visible, usage);
+        ReclaimMetrics.collect(scrape, published.state(), visible, usage);
         ReclaimMetrics.collectEvictions(scrape, clusterHistory.evictions(), sight);
         PluginMetrics.collect(scrape, plugins.host());
         BackupMetrics.collect(scrape, backups.get());

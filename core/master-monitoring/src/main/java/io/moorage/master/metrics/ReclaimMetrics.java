@@ -10,6 +10,7 @@ import io.moorage.engine.state.Sight;
 import io.moorage.master.measurements.UsageTable;
 import io.moorage.master.reclaim.Lending;
 import io.moorage.master.reclaim.ReclaimStatus;
+import io.moorage.master.taskindex.AgentTasks;
 import io.moorage.master.usage.EvictionLog;
 import io.moorage.master.usage.Quantities;
 import java.util.HashMap;
@@ -22,7 +23,15 @@ final class ReclaimMetrics {
 
     private record Holder(Role role, boolean revocable) {}
 
-    static void collectCluster(Scrape scrape, ClusterState state, UsageTable usage) {
+    /** Collects the totals from the whole state, and the series of roles from the part that the caller may see. */
+    @SuppressWarnings("ReferenceEquality") // Equals would visit every task.
+    static void collect(Scrape scrape, ClusterState state, ClusterState visible, UsageTable usage) {
+        var measured = measure(state, usage);
+        collectCluster(scrape, state, measured);
+        collectRoles(scrape, visible, visible == state ? measured : measure(visible, usage));
+    }
+
+    private static void collectCluster(Scrape scrape, ClusterState state, Map<Holder, Quantities> measured) {
         var reclaimed = Resources.NONE;
         var lent = Resources.NONE;
         int reclaiming = 0;
@@ -39,8 +48,7 @@ final class ReclaimMetrics {
                 "Requests of regular tasks that are predicted to stay unused.",
                 Quantities.of(reclaimed));
         add(scrape, "moorage_cluster_revocable", "Resources of revocable tasks and executors.", Quantities.of(lent));
-        measure(state, usage)
-                .forEach((holder, used) -> add(
+        measured.forEach((holder, used) -> add(
                         scrape,
                         "moorage_cluster_used",
                         "Measured use of tasks.",
@@ -49,8 +57,7 @@ final class ReclaimMetrics {
                         String.valueOf(holder.revocable())));
     }
 
-    /** Collects from the part of the state that the caller may see. */
-    static void collectRoles(Scrape scrape, ClusterState state, UsageTable usage) {
+    private static void collectRoles(Scrape scrape, ClusterState state, Map<Holder, Quantities> measured) {
         var byRole = new HashMap<Role, Resources>();
         state.agents().stream()
                 .filter(agent -> agent.used().anyRevocable())
@@ -63,8 +70,7 @@ final class ReclaimMetrics {
                 lent,
                 "role",
                 role.value()));
-        measure(state, usage)
-                .forEach((holder, used) -> add(
+        measured.forEach((holder, used) -> add(
                         scrape,
                         "moorage_role_used",
                         "Measured use of a role, without its sub-roles.",
@@ -107,7 +113,9 @@ final class ReclaimMetrics {
     }
 
     private static Stream<LiveTask> active(LiveAgent agent) {
-        return agent.tasks().values().stream().filter(task -> !task.latest().terminal());
+        return AgentTasks.of(agent).groups().stream()
+                .flatMap(group -> group.tasks().stream())
+                .filter(task -> !task.latest().terminal());
     }
 
     /** Adds CPUs and memory, even if they are zero. */

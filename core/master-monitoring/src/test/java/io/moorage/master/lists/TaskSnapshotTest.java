@@ -73,6 +73,6 @@ class TaskSnapshotTest {
         }
         snapshot = Optional.of(new TaskSnapshot(
                 new TaskSource(state, new ClusterHistory((history, event) -> {}), List.of()), snapshot));
-        return snapshot.get().rows(new Viewer(state, Sight.ALL)).getFirst();
+        return snapshot.get().rows(new Viewer(state, Sight.ALL)).iterator().next();
     }
 }

@@ -90,24 +90,41 @@ public final class AgentRoutes implements Feature {
     }
 
     private static void list(Call<?, ?> call) {
-        var state = call.state();
+        boolean brief = call.query("brief").equals(Optional.of("true"));
+        call.context()
+                .vertx()
+                .executeBlocking(() -> list(call, brief), false)
+                .onSuccess(json -> Answers.json(call.context(), 200, json))
+                .onFailure(call.context()::fail);
+    }
+
+    /** Everybody may see the brief list, which spares a tenant the visit of every task. */
+    private static JsonObject list(Call<?, ?> call, boolean brief) {
+        var state = brief ? call.published().state() : call.state();
         var agents = new JsonArray();
         state.decided().agents().values().stream()
                 .sorted(Comparator.comparingInt(AdmittedAgent::slot))
-                .forEach(agent -> agents.add(json(state, agent, state.live().agent(agent), true)));
+                .forEach(agent -> {
+                    var live = state.live().agent(agent);
+                    agents.add(brief ? brief(agent, live) : json(state, agent, live, true));
+                });
         boolean renting = RentedAgents.anyPool(call.published().state());
-        Answers.json(call.context(), 200, new JsonObject().put("agents", agents).put("renting", renting));
+        return new JsonObject().put("agents", agents).put("renting", renting);
+    }
+
+    private static JsonObject brief(AdmittedAgent agent, Optional<LiveAgent> live) {
+        return new JsonObject()
+                .put("id", agent.id().value())
+                .put("hostname", agent.hostname())
+                .put("standing", agent.standing().name())
+                .put("since", agent.since().toString())
+                .put("connected", live.filter(known -> known.connected()).isPresent());
     }
 
     /** Returns an agent as the list shows it. */
     public static JsonObject json(
             ClusterState state, AdmittedAgent agent, Optional<LiveAgent> live, boolean withMaintenance) {
-        var json = new JsonObject()
-                .put("id", agent.id().value())
-                .put("hostname", agent.hostname())
-                .put("standing", agent.standing().name())
-                .put("since", agent.since().toString())
-                .put("connected", live.filter(known -> known.connected()).isPresent())
+        var json = brief(agent, live)
                 .put("tasks", live.map(known -> known.tasks().size()).orElse(0));
         live.map(known -> known.info().resources())
                 .filter(has -> !has.special().isEmpty())

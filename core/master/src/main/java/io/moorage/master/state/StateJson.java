@@ -47,6 +47,8 @@ public final class StateJson {
     private final Map<FrameworkId, Integer> shared = new HashMap<>();
     private final Set<String> excluded;
 
+    private boolean withTasks = true;
+
     private StateJson(ClassicJson out, ClusterState state, Set<String> excluded) {
         this.out = out;
         this.excluded = excluded;
@@ -61,6 +63,15 @@ public final class StateJson {
     public static void write(Published published, Set<String> excluded, OutputStream bytes) throws IOException {
         try (var out = new ClassicJson(bytes)) {
             out.object(() -> new StateJson(out, published.state(), excluded).write(published));
+        }
+    }
+
+    /** Writes the part of the state that does not grow with the number of tasks. */
+    static void writeWithoutTasks(Published published, Set<String> excluded, OutputStream bytes) throws IOException {
+        try (var out = new ClassicJson(bytes)) {
+            var json = new StateJson(out, published.state(), excluded);
+            json.withTasks = false;
+            out.object(() -> json.write(published));
         }
     }
 
@@ -148,9 +159,11 @@ public final class StateJson {
         writeResources("used", Lending.allocated(agent), agent.used());
         writeResources("offered", Lending.allocated(agent, offered), offered);
         writeValues("attributes", info.attributes());
-        out.text("domain", info.domain())
-                .list("tasks", agent.tasks().values(), task -> out.object(() -> writeTask(task)))
-                .list("executors", agent.executors().values(), this::writeExecutor);
+        out.text("domain", info.domain());
+        if (withTasks) {
+            out.list("tasks", agent.tasks().values(), task -> out.object(() -> writeTask(task)));
+        }
+        out.list("executors", agent.executors().values(), this::writeExecutor);
     }
 
     private void writeMaintenance(LiveAgent agent) throws IOException {

@@ -21,12 +21,15 @@ public final class StateRoute implements Feature {
     /** Each tenant's body is built separately, and they must not fill the heap together. */
     private static final int WORKERS = 2;
 
-    private final SharedRendering rendering;
+    private final SharedRendering whole;
+    private final SharedRendering withoutTasks;
     private @Nullable WorkerExecutor workers;
 
     /** Creates the route. The resources named in {@code excluded} count in nobody's share. */
     public StateRoute(Supplier<Published> latest, Set<String> excluded) {
-        rendering = new SharedRendering(latest, (shown, bytes) -> StateJson.write(shown, excluded, bytes));
+        whole = new SharedRendering(latest, (shown, bytes) -> StateJson.write(shown, excluded, bytes));
+        withoutTasks =
+                new SharedRendering(latest, (shown, bytes) -> StateJson.writeWithoutTasks(shown, excluded, bytes));
     }
 
     @Override
@@ -35,6 +38,7 @@ public final class StateRoute implements Feature {
     }
 
     public void respond(RoutingContext context, Published published, Sight sight) {
+        var rendering = "true".equals(context.request().getParam("omitTasks")) ? withoutTasks : whole;
         workers(context.vertx())
                 .executeBlocking(() -> rendering.of(published, sight), false)
                 .onSuccess(done -> {

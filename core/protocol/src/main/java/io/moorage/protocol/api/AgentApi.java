@@ -8,6 +8,7 @@ import static io.moorage.protocol.StandbyMode.COPY;
 
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
+import io.moorage.protocol.Parameter;
 import io.moorage.protocol.json.Field;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class AgentApi {
     public static final Operation<Empty, Void> LIST_AGENTS = Operation.get("/agents", READ, "List the agents")
             .needs(TASKS)
             .onStandby(COPY)
+            .with(Parameter.flag("brief", "Returns only the required fields of each agent."))
             .returns(schema("AgentList"));
 
     public static final Operation<Empty, Void> GET_AGENT = Operation.get("/agents/{agentId}", READ, "Get an agent")

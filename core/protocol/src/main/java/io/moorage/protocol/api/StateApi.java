@@ -18,6 +18,7 @@ public final class StateApi {
                     "/state", READ, "Get all agents, frameworks, tasks and offers")
             .needs(TASKS)
             .onStandby(COPY)
+            .with(Parameter.flag("omitTasks", "Leaves out the tasks of each agent."))
             .returns(200, "The state that the caller may see.", schema("State"));
 
     public static final Operation<Empty, Void> STREAM_EVENTS = Operation.get(

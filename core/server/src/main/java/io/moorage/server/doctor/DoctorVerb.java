@@ -108,7 +108,7 @@ public final class DoctorVerb extends AskingVerb {
         }
         new MastersCheck(text -> good("masters", text), text -> warning("masters", text), text -> bad("masters", text))
                 .run(members);
-        Answer cluster = master.get("/moorage/v1/state?partial=true");
+        Answer cluster = master.get("/moorage/v1/state?partial=true&omitTasks=true");
         if (!cluster.unavailable()) {
             cluster.orFail("Cannot list the agents.", "Check the master's log.");
         }

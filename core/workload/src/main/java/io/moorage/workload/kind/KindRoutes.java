@@ -33,6 +33,9 @@ import java.util.Optional;
 @Experimental
 public final class KindRoutes {
     public static final int COUNT_MAX = 100_000;
+    /** A search for a task ends with the workload in which it has found so many. */
+    private static final int MATCHING_TASKS_MAX = 100;
+
     private static final int PREFIX_SEGMENTS = 3;
     private static final List<String> VERB_VIEWS = List.of("actions", "versions", "diff");
     private static final List<String> PAGE_VIEWS = List.of("page", "table");
@@ -395,8 +398,12 @@ public final class KindRoutes {
     private Response tasks() {
         var json = JsonText.object();
         var list = json.putArray("tasks");
+        var start = call.parameter("task").orElse("");
         for (var id : kind.ids()) {
-            kind.listedTasks(turn, id)
+            if (!start.isEmpty() && list.size() >= MATCHING_TASKS_MAX) {
+                break;
+            }
+            kind.listedTasks(turn, id, start)
                     .filter(this::visible)
                     .ifPresent(workload -> workload.toJson(call.resource())
                             .path("tasks")

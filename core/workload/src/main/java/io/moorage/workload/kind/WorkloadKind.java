@@ -218,9 +218,13 @@ public interface WorkloadKind {
         return Optional.empty();
     }
 
-    /** Reports on a workload whose tasks have {@link Workload#taskDetails}, for a table of its own in {@code moor ps --tasks}. */
+    /**
+     * Reports on a workload whose tasks have {@link Workload#taskDetails}, for a table of its own in {@code moor ps --tasks}.
+     *
+     * @param start selects the tasks whose IDs, or the short forms of them, start with it; empty for all
+     */
     @Experimental(since = "0.6")
-    default Optional<Workload> listedTasks(Turn turn, String id) {
+    default Optional<Workload> listedTasks(Turn turn, String id, String start) {
         return Optional.empty();
     }
 

@@ -43,13 +43,13 @@ public final class ListQuery<T> {
      * that filter. Only the rows up to the end of the page are sorted, and only those on it are rendered.
      */
     public ObjectNode page(Iterable<T> rows, Function<T, ? extends JsonNode> render) {
-        var counts = new HashMap<String, Integer>();
+        var counts = new HashMap<String, int[]>();
         var first = new PriorityQueue<T>(order.reversed());
         int total = 0;
         for (var row : rows) {
             if (matches.test(row)) {
                 var value = status.apply(row);
-                counts.merge(value, 1, Integer::sum);
+                counts.computeIfAbsent(value, absent -> new int[1])[0]++;
                 if (selects(value)) {
                     total++;
                     keep(first, row);
@@ -58,7 +58,8 @@ public final class ListQuery<T> {
         }
         counts.remove("");
         var json = JsonText.object().put("total", total).put("offset", offset).put("limit", limit);
-        counts.forEach(json.putObject("counts")::put);
+        var byStatus = json.putObject("counts");
+        counts.forEach((value, count) -> byStatus.put(value, count[0]));
         var items = json.putArray("items");
         while (first.size() > offset) {
             items.insert(0, render.apply(first.remove()));

@@ -70,6 +70,11 @@ public final class Reconciliation<I extends LaunchedTask> {
         return subscribed;
     }
 
+    /** Returns whether every task is {@link #settled}. */
+    public boolean allSettled() {
+        return unsettled.isEmpty();
+    }
+
     /** Returns whether the task's agent has reported or is known to be unavailable. */
     public boolean settled(I instance) {
         return !unsettled.contains(instance.agentId());

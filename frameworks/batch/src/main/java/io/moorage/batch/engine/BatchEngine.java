@@ -11,6 +11,7 @@ import io.moorage.workload.task.Reconciliation;
 import io.moorage.workload.task.StatusUpdates;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The brain: events in, calls into the turn. Not thread-safe; its host calls it from one thread at a time. After each event, and after
@@ -78,6 +79,13 @@ public final class BatchEngine {
     /** Whether a task's agent has been heard of since this master began to lead. */
     public boolean settled(LiveTask task) {
         return reconciliation.settled(task);
+    }
+
+    /** Returns the job's tasks that are unreachable or not {@link #settled}. It visits none while all agents are known. */
+    public Stream<LiveTask> outOfReach(Job job) {
+        return job.usedSlots() == job.live().size() && reconciliation.allSettled()
+                ? Stream.empty()
+                : job.live().stream().filter(task -> task.unreachable() || !settled(task));
     }
 
     /** What of a job waits for offers. */

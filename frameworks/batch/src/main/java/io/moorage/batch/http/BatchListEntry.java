@@ -90,10 +90,7 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
 
     /** Reports the facts with which the master finds a blocking quota or agent. */
     private void addObstacles(ListEntry entry) {
-        jobs.stream()
-                .flatMap(job -> job.live().stream())
-                .filter(task -> task.unreachable() || !engine.settled(task))
-                .forEach(task -> entry.unreachable(task.agentId(), false));
+        jobs.stream().flatMap(engine::outOfReach).forEach(task -> entry.unreachable(task.agentId(), false));
         jobs.stream()
                 .filter(job -> job.freeSlots() > 0
                         && job.pause().isEmpty()

@@ -33,7 +33,7 @@ record BatchStall(BatchEngine engine, List<Job> jobs) {
 
     private Optional<String> unreachable() {
         return jobs.stream()
-                .flatMap(job -> job.live().stream())
+                .flatMap(engine::outOfReach)
                 .filter(LiveTask::unreachable)
                 .findFirst()
                 .map(task -> "%s is unreachable.".formatted(agentOf(task)));

@@ -12,6 +12,7 @@ import java.util.Map;
 public final class InstanceCounts {
     private final Map<Instance.Condition, Integer> byCondition = new EnumMap<>(Instance.Condition.class);
     private final Map<AppId, Map<Instant, Integer>> servingByConfig = new HashMap<>();
+    private final Map<AppId, AppCounts> byApp = new HashMap<>();
     private int unhealthy;
 
     InstanceCounts() {}
@@ -20,6 +21,11 @@ public final class InstanceCounts {
     void add(Instance instance, int change) {
         byCondition.merge(instance.condition(), change, Integer::sum);
         unhealthy += instance.healthy().orElse(true) ? 0 : change;
+        var ofApp = byApp.computeIfAbsent(instance.appId(), id -> new AppCounts());
+        ofApp.add(instance, change);
+        if (ofApp.total() == 0) {
+            byApp.remove(instance.appId());
+        }
         if (instance.serves()) {
             var serving = servingByConfig.computeIfAbsent(instance.appId(), id -> new HashMap<>());
             serving.merge(instance.configVersion(), change, (count, more) -> count + more == 0 ? null : count + more);
@@ -27,6 +33,12 @@ public final class InstanceCounts {
                 servingByConfig.remove(instance.appId());
             }
         }
+    }
+
+    /** Returns the totals of one app, which are valid until one of its instances changes. */
+    public AppCounts of(AppId id) {
+        var known = byApp.get(id);
+        return known == null ? new AppCounts() : known;
     }
 
     public int in(Instance.Condition condition) {

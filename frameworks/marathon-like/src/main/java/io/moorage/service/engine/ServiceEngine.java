@@ -142,12 +142,19 @@ public final class ServiceEngine {
 
     /** Returns a sentence for each kind of check that the app's newest instances do not pass. */
     public List<String> failingChecks(App app) {
-        return Diagnosis.failingChecks(app, state.instances(app.id()));
+        return state.counts().of(app.id()).unproven() == 0 && !app.definition().isPod()
+                ? List.of()
+                : Diagnosis.failingChecks(app, state.instances(app.id()));
     }
 
     /** Returns a warning if one of these instances of a pod has lost a sidecar. */
     public Optional<String> exitedSidecars(App app, List<Instance> instances) {
         return Diagnosis.exitedSidecars(app, instances);
+    }
+
+    /** Returns a warning if an instance of a pod has lost a sidecar. */
+    public Optional<String> exitedSidecars(App app) {
+        return app.definition().isPod() ? exitedSidecars(app, state.instances(app.id())) : Optional.empty();
     }
 
     /** Postpones the kill of an instance that has left discovery while it is in use, up to five minutes. */
@@ -193,12 +200,20 @@ public final class ServiceEngine {
 
     /** Returns the latest exit if it explains the app's present state. */
     public Optional<Exit> currentExit(App app, boolean delayed) {
-        return Diagnosis.currentExit(app, state.instances(app.id()), state.history(app.id()), delayed);
+        var history = state.history(app.id());
+        return history.exits().isEmpty()
+                ? Optional.empty()
+                : Diagnosis.currentExit(app, state.instances(app.id()), history, delayed);
     }
 
     /** Returns whether the instance's agent has reported it since this master became the leader. */
     public boolean settled(Instance instance) {
         return reconciliation.settled(instance);
+    }
+
+    /** Returns whether every instance is {@link #settled}. */
+    public boolean allSettled() {
+        return reconciliation.allSettled();
     }
 
     public WaitingWork waitingWork(App app, Instant now) {

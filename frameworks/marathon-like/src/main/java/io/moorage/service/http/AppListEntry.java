@@ -1,6 +1,7 @@
 package io.moorage.service.http;
 
 import io.moorage.api.TaskState;
+import io.moorage.service.engine.AppCounts;
 import io.moorage.service.engine.FinishedInstances;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.Sleep;
@@ -36,17 +37,11 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
             TaskState.TASK_UNKNOWN);
 
     ListEntry build() {
-        int ready = 0;
-        int running = 0;
-        int unhealthy = 0;
-        for (var instance : engine.state().instances(app.id())) {
-            ready += instance.works() ? 1 : 0;
-            running += instance.running() ? 1 : 0;
-            unhealthy += instance.healthy().orElse(true) && !instance.serving().noLongerReady() ? 0 : 1;
-        }
+        int ready = counts().working();
+        int unhealthy = counts().troubled();
         var entry = new ListEntry(app.id().value(), app.definition().roles().role(), ready, desired())
                 .task(app.definition().spec())
-                .column("running", running)
+                .column("running", counts().running())
                 .column("unhealthy", unhealthy)
                 .column("deployment", deployment().map(Deployment::id).orElse(""));
         addEvents(entry);
@@ -73,9 +68,7 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                 .or(() -> engine.resizeWait(app.id())
                         .filter(wait -> ListEntry.overdue(wait.since(), now))
                         .map(wait -> entry.unschedulable(engine.waitingWork(app, wait))))
-                .or(() -> unhealthy > 0
-                                || engine.exitedSidecars(app, engine.state().instances(app.id()))
-                                        .isPresent()
+                .or(() -> unhealthy > 0 || engine.exitedSidecars(app).isPresent()
                         ? Optional.of(entry.status(Status.UNHEALTHY, failures()))
                         : Optional.empty());
     }
@@ -99,7 +92,7 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
             var idle = new FinishedInstances(engine.state()).count(app) > 0 ? Status.SUCCEEDED : Status.SUSPENDED;
             return entry.status(desired() == 0 ? idle : Status.READY, "");
         }
-        if (engine.state().instances(app.id()).stream().anyMatch(Instance::unreachable)) {
+        if (counts().unreachable() > 0) {
             return entry.status(Status.UNHEALTHY, failures());
         }
         return delayedUntil()
@@ -130,23 +123,24 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
         boolean delayed =
                 delayedUntil().filter(latest.at().plus(LONG_DELAY)::isBefore).isPresent();
         // Earlier exits do not explain an app that has nowhere to run.
-        boolean blocked = engine.state().instances(app.id()).stream().allMatch(Instance::unreachable)
-                && (unplaced() || !engine.state().instances(app.id()).isEmpty());
+        boolean blocked = counts().unreachable() == counts().total() && (unplaced() || counts().total() > 0);
         return (frequent || delayed) && !recovered && !blocked ? Optional.of(latest) : Optional.empty();
     }
 
     /** Reports the facts with which the master finds a blocking quota or agent. */
     private void addObstacles(ListEntry entry) {
-        var instances = engine.state().instances(app.id());
-        instances.stream()
-                .filter(instance -> instance.unreachable() || !engine.settled(instance))
-                .forEach(instance -> entry.unreachable(
-                        instance.agentId(), instance.details().bindingId().isPresent()));
+        if (counts().unreachable() > 0 || !engine.allSettled()) {
+            instances()
+                    .filter(instance -> instance.unreachable() || !engine.settled(instance))
+                    .forEach(instance -> entry.unreachable(
+                            instance.agentId(), instance.details().bindingId().isPresent()));
+        }
         if (engine.ledger(app.id()).isPresent() && delayedUntil().isEmpty()) {
             entry.waiting(engine.waitingWork(app, List.of()), unplaced());
             if (app.definition().lifecycle().upgrade().minimumHealthCapacity() > 0
                     && !app.definition().everyAgent()
-                    && instances.stream().anyMatch(instance -> !instance.stopping() && !app.matches(instance))) {
+                    && counts().outdated(app) > 0
+                    && instances().anyMatch(instance -> !instance.stopping() && !app.matches(instance))) {
                 entry.alternativeFix("lower 'minimumHealthCapacity' so that an old instance stops first");
             }
         } else {
@@ -181,6 +175,14 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
 
     private boolean asleep() {
         return new Sleep(engine.state()).of(app).isPresent();
+    }
+
+    private AppCounts counts() {
+        return engine.state().counts().of(app.id());
+    }
+
+    private Stream<Instance> instances() {
+        return engine.state().instances(app.id()).stream();
     }
 
     private int desired() {

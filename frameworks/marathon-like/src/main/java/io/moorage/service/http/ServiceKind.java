@@ -185,12 +185,24 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     }
 
     @Override
-    public Optional<Workload> listedTasks(Turn turn, String id) {
-        return app(id).map(app -> {
+    public Optional<Workload> listedTasks(Turn turn, String id, String start) {
+        return app(id).filter(app -> mayHaveTask(app, start)).map(app -> {
             var workload = new Workload(id, app.definition().roles().role());
-            engine.state().instances(app.id()).forEach(instance -> addTasks(workload, app, instance));
+            engine.state().instances(app.id()).stream()
+                    .filter(instance -> instance.taskIds().stream().anyMatch(task -> abbreviates(start, task)))
+                    .forEach(instance -> addTasks(workload, app, instance));
             return workload;
         });
+    }
+
+    private static boolean mayHaveTask(App app, String start) {
+        var prefix = app.id().taskPrefix() + ".";
+        return prefix.startsWith(start) || start.startsWith(prefix);
+    }
+
+    private static boolean abbreviates(String start, TaskId task) {
+        return task.value().startsWith(start)
+                || task.value().replace(".instance-", ".").startsWith(start);
     }
 
     @Override
@@ -308,34 +320,29 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     }
 
     private Workload summarize(App app, Instant now) {
-        var instances = engine.state().instances(app.id());
-        int ready = (int) instances.stream().filter(Instance::works).count();
+        var counts = engine.state().counts().of(app.id());
         int desired = engine.desired(app);
         var workload = new Workload(app.id().value(), app.definition().roles().role())
-                .scalableComponent(INSTANCES, ready, desired);
+                .scalableComponent(INSTANCES, counts.working(), desired);
         new ServiceProgress(engine, app).addTo(workload);
         if (engine.state().deploymentOf(app.id()).filter(Deployment::paused).isPresent()) {
             workload.paused();
         }
         if (isSettled(engine, app)) {
-            return engine.exitedSidecars(app, instances).map(workload::message).orElse(workload);
+            return engine.exitedSidecars(app).map(workload::message).orElse(workload);
         }
         var failure = failure(engine, app, now);
         if (failure.isPresent()) {
             return workload.state(Workload.State.FAILED).message(failure.get());
         }
-        long outdated =
-                instances.stream().filter(instance -> !app.matches(instance)).count();
-        return workload.state(instances.isEmpty() ? Workload.State.WAITING : Workload.State.STARTING)
+        int outdated = counts.outdated(app);
+        return workload.state(counts.total() == 0 ? Workload.State.WAITING : Workload.State.STARTING)
                 .message(outdated == 0 ? "" : outdated + " left to replace");
     }
 
     private static boolean isSettled(ServiceEngine engine, App app) {
         return engine.state().deploymentsOf(app.id()).isEmpty()
-                && engine.state().instances(app.id()).stream()
-                                .filter(Instance::works)
-                                .count()
-                        == engine.desired(app);
+                && engine.state().counts().of(app.id()).working() == engine.desired(app);
     }
 
     /** Returns whether an app or pod is reported as failed. */

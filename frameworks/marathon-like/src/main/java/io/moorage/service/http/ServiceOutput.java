@@ -6,6 +6,7 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The JSON that the CLI prints for services, which is in Marathon's format. */
 record ServiceOutput(ServiceEngine engine, ServiceKind.Sources sources, Turn turn) {
@@ -20,9 +21,7 @@ record ServiceOutput(ServiceEngine engine, ServiceKind.Sources sources, Turn tur
             }
             case "tasks" -> {
                 var tasks = json.putArray("tasks");
-                view.apps(false)
-                        .forEach(app ->
-                                engine.state().instances(app.id()).forEach(one -> tasks.add(TaskJson.task(one, app))));
+                view.apps(false).forEach(app -> tasks(app).forEach(tasks::add));
             }
             case "deployments" -> {
                 var deployments = json.putArray("deployments");
@@ -41,6 +40,11 @@ record ServiceOutput(ServiceEngine engine, ServiceKind.Sources sources, Turn tur
         var json = JsonText.object().put("state", new ServiceProgress(engine, app).state());
         return switch (command) {
             case "run" -> Optional.of(info(app, true));
+            case "tasks" -> {
+                var own = JsonText.object();
+                tasks(app).forEach(own.putArray("tasks")::add);
+                yield Optional.of(own);
+            }
             case "history" -> Optional.of(new HistoryRoutes(engine).write(turn, app));
             case "explain" ->
                 Optional.of(json.put("id", app.id().value())
@@ -52,6 +56,12 @@ record ServiceOutput(ServiceEngine engine, ServiceKind.Sources sources, Turn tur
             }
             default -> Optional.empty();
         };
+    }
+
+    private Stream<ObjectNode> tasks(App app) {
+        return engine.state().instances(app.id()).stream()
+                .filter(one -> !one.isPod())
+                .map(one -> TaskJson.task(one, app));
     }
 
     private ObjectNode info(App app, boolean single) {

@@ -2,12 +2,12 @@ package io.moorage.service.http;
 
 import io.moorage.api.ExitStatus;
 import io.moorage.framework.model.Timestamps;
+import io.moorage.service.engine.AppCounts;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.Sleep;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.engine.stored.Exit;
-import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.Autoscale;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.ReportText;
@@ -15,8 +15,6 @@ import io.moorage.workload.kind.Rollout;
 import io.moorage.workload.kind.Workload;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,16 +24,14 @@ final class ServiceProgress {
 
     private final ServiceEngine engine;
     private final App app;
-    private final List<Instance> instances;
     private final int desired;
-    private final Map<String, Long> counts = new HashMap<>();
+    private final AppCounts counts;
 
     ServiceProgress(ServiceEngine engine, App app) {
         this.engine = engine;
         this.app = app;
-        instances = List.copyOf(engine.state().instances(app.id()));
         desired = engine.desired(app);
-        TaskStatsJson.counts(instances, counts::put);
+        counts = engine.state().counts().of(app.id());
     }
 
     /** Adds the phase and, for an app, the summary. */
@@ -44,14 +40,13 @@ final class ServiceProgress {
             suspension().filter(any -> settled()).ifPresent(any -> report.phase("suspended"));
             return;
         }
-        long unready =
-                instances.stream().filter(one -> one.serving().noLongerReady()).count();
+        int unready = counts.noLongerReady();
         report.phase(phase())
                 .summary("%d of %d running%s%s"
                         .formatted(
-                                count("Running"),
+                                counts.running(),
                                 desired,
-                                checked() ? ", %d healthy".formatted(count("Healthy")) : "",
+                                checked() ? ", %d healthy".formatted(counts.healthy()) : "",
                                 unready > 0 ? ", %d not ready".formatted(unready) : ""));
     }
 
@@ -59,8 +54,8 @@ final class ServiceProgress {
         var sizes = app.definition().spec().sizes();
         report.column("APP", app.id().value())
                 .column("STATE", phase())
-                .column("RUNNING", count("Running") + "/" + desired)
-                .column("HEALTH", checked() ? count("Healthy") + "/" + desired : "-")
+                .column("RUNNING", counts.running() + "/" + desired)
+                .column("HEALTH", checked() ? counts.healthy() + "/" + desired : "-")
                 .column("CPUS", ReportText.number(sizes.cpus()))
                 .column("MEMORY", ReportText.mebibytes(sizes.mem()))
                 .column("CHANGED", Timestamps.print(app.version()));
@@ -68,23 +63,23 @@ final class ServiceProgress {
 
     /** An app is unhealthy while it waits for an unreachable instance. */
     private String phase() {
-        return state().equals("waiting") && instances.stream().anyMatch(Instance::unreachable) ? "unhealthy" : state();
+        return state().equals("waiting") && counts.unreachable() > 0 ? "unhealthy" : state();
     }
 
     String state() {
         if (asleep()) {
             return "asleep";
         }
-        if (desired == 0 && count("Running") + count("Staged") == 0) {
+        if (desired == 0 && counts.running() + counts.staged() == 0) {
             return finished() ? "finished" : "suspended";
         }
-        if (count("Unhealthy") > 0) {
+        if (counts.unhealthy() > 0) {
             return "unhealthy";
         }
-        if (count("Staged") > 0) {
+        if (counts.staged() > 0) {
             return "starting";
         }
-        if (count("Running") < desired) {
+        if (counts.running() < desired) {
             return "waiting";
         }
         return deployment().isEmpty() ? "running" : "deploying";
@@ -98,11 +93,11 @@ final class ServiceProgress {
                 stage(),
                 notice().orElseGet(this::result));
         // A pod that restarts quickly can look ready whenever it is read.
-        if (instances.stream().filter(Instance::works).count() < desired
+        if (counts.working() < desired
                 && app.definition().isPod()) {
             rollout.uptime(Duration.ZERO);
         } else {
-            instances.stream()
+            engine.state().instances(app.id()).stream()
                     .flatMap(instance -> instance.serving().workingSince().stream())
                     .max(Comparator.naturalOrder())
                     .ifPresent(since -> rollout.uptime(Duration.between(since, now)));
@@ -172,15 +167,15 @@ final class ServiceProgress {
                 .filter(open -> open.step(app.id()).stage() <= open.stage()
                         && !open.step(app.id()).canary())
                 .isPresent();
-        return done && engine.progress(app.id()).reached() && instances.size() == desired
+        return done && engine.progress(app.id()).reached() && counts.total() == desired
                 ? Rollout.Stage.OWN_STEP_DONE
                 : Rollout.Stage.IN_PROGRESS;
     }
 
     private boolean settled() {
         boolean work = app.definition().isPod()
-                ? instances.stream().filter(Instance::works).count() == desired
-                : (count("Staged") == 0 && count("Running") == desired && (!checked() || count("Healthy") == desired));
+                ? counts.working() == desired
+                : (counts.staged() == 0 && counts.running() == desired && (!checked() || counts.healthy() == desired));
         return work && deployment().isEmpty();
     }
 
@@ -217,7 +212,7 @@ final class ServiceProgress {
         return "%s is running: %d of %s%s."
                 .formatted(
                         app.id(),
-                        count("Running"),
+                        counts.running(),
                         ReportText.count(desired, "instance"),
                         checked() ? ", healthy" : "");
     }
@@ -256,9 +251,5 @@ final class ServiceProgress {
 
     private Optional<Deployment> deployment() {
         return engine.state().deploymentOf(app.id());
-    }
-
-    private long count(String name) {
-        return counts.getOrDefault(name, 0L);
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record Offering(MasterClient master) {
     /** Frameworks of that id or name. */
     public List<String> frameworks(String idOrName) {
-        Answer state = master.get("/moorage/v1/state?partial=true")
+        Answer state = master.get("/moorage/v1/state?partial=true&omitTasks=true")
                 .orFail("Cannot read the cluster state.", "Run 'moor doctor' to diagnose the problem.");
         return Json.elements(state.json().path("frameworks")).stream()
                 .filter(framework -> framework.path("id").asText().equals(idOrName)

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record Agents(List<JsonNode> all) {
     static Agents read(MasterClient master) {
-        return new Agents(master.get("/moorage/v1/state?partial=true")
+        return new Agents(master.get("/moorage/v1/state?partial=true&omitTasks=true")
                 .orFail("Cannot list the agents.", "Run 'moor doctor' to diagnose the problem.")
                 .json()
                 .path("agents")

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,7 +31,9 @@ import java.util.stream.Stream;
  *
  * @param shared reads the totals of the resources that belong to no agent
  */
-public record Cluster(List<Agent> agents, boolean renting, Supplier<Map<String, Double>> shared) {
+public record Cluster(List<Agent> agents, BooleanSupplier renting, Supplier<Map<String, Double>> shared) {
+
+    private static final int AGENTS_NAMED_MAX = 5;
 
     /**
      * What an agent has and what is in use.
@@ -70,26 +73,19 @@ public record Cluster(List<Agent> agents, boolean renting, Supplier<Map<String, 
     }
 
     public static Cluster read(MasterClient master) {
-        Answer state = master.get("/moorage/v1/state?partial=true")
+        Answer state = master.get("/moorage/v1/state?partial=true&omitTasks=true")
                 .orFail("Cannot read the cluster state.", "Run 'moor doctor' to diagnose the problem.");
-        var kinds = new HashMap<String, Resources>();
-        Answer known = master.get("/moorage/v1/agents?partial=true");
-        if (known.ok()) {
-            Json.elements(known.json().path("agents")).stream()
-                    .filter(agent -> agent.has("resourcesByKind"))
-                    .forEach(agent -> kinds.put(
-                            agent.path("id").asText(),
-                            ResourceJsonReader.read(Json.compact(agent.path("resourcesByKind")))));
-        }
         return new Cluster(
                 Json.elements(state.json().path("agents")).stream()
                         .map(agent -> new Agent(
                                 agent.path("hostname").asText(agent.path("host").asText("?")),
                                 agent.has("resources") ? agent.path("resources") : agent.path("total"),
                                 agent.path("used"),
-                                kinds.getOrDefault(agent.path("id").asText(), Resources.NONE)))
+                                agent.optional("resourcesByKind")
+                                        .map(kinds -> ResourceJsonReader.read(Json.compact(kinds)))
+                                        .orElse(Resources.NONE)))
                         .toList(),
-                known.ok() && known.json().path("renting").asBoolean(),
+                () -> mayRent(master),
                 () -> master.get("/moorage/v1/cluster-resources")
                         .json()
                         .path("resources")
@@ -97,6 +93,21 @@ public record Cluster(List<Agent> agents, boolean renting, Supplier<Map<String, 
                         .collect(Collectors.toMap(
                                 one -> one.path("name").asText(),
                                 one -> one.path("total").asDouble())));
+    }
+
+    /** During a failover nobody knows, so no workload is said to be too large. */
+    private static boolean mayRent(MasterClient master) {
+        try {
+            return master.get("/moorage/v1/agents?partial=true&brief=true")
+                    .json()
+                    .path("renting")
+                    .asBoolean();
+        } catch (FailedException e) {
+            if (e.exitCode() != ExitCode.UNREACHABLE) {
+                throw e;
+            }
+            return true;
+        }
     }
 
     /** Is empty during a failover, which must not fail an accepted workload. */
@@ -115,7 +126,7 @@ public record Cluster(List<Agent> agents, boolean renting, Supplier<Map<String, 
     public Optional<String> neverFits(JsonNode app) {
         return agents.stream().allMatch(Agent::known)
                 ? missing(app, "has", (agent, resource) -> agent.total(resource, app))
-                        .filter(why -> !renting)
+                        .filter(why -> !renting.getAsBoolean())
                 : Optional.empty();
     }
 
@@ -193,7 +204,9 @@ public record Cluster(List<Agent> agents, boolean renting, Supplier<Map<String, 
             }
             reasons.add(reason.get());
         }
-        String text = String.join("; ", reasons);
+        int more = reasons.size() - AGENTS_NAMED_MAX;
+        String text = reasons.stream().limit(AGENTS_NAMED_MAX).collect(Collectors.joining("; "))
+                + (more > 0 ? "; and so on for " + Words.count(more, "more agent") : "");
         return Optional.of(Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".");
     }
 

@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
 
 /** The routes of one workload kind. */
 public record KindClient(MasterClient master, String name, String plugin, String frameworkId) {
+    /** The number of matching tasks at which a plugin stops searching. */
+    public static final int MATCHES_MAX = 100;
+
     private static final String ROOT = SchedulerDescription.WORKLOADS_PATH;
     private static final String REMEDY = "Check the plugins with 'moor plugin list'.";
 
@@ -96,7 +99,16 @@ public record KindClient(MasterClient master, String name, String plugin, String
 
     /** Returns the entries of the list {@code tasks} or {@code deployments}. A plugin from an earlier release has none. */
     public List<JsonNode> entries(String view) {
-        var answer = view("", view);
+        return entries(view, "");
+    }
+
+    /** Returns at least the tasks that this text abbreviates, up to {@link #MATCHES_MAX}. An earlier release returns all. */
+    public List<JsonNode> tasksStartingWith(String text) {
+        return entries("tasks", "&task=" + MasterClient.query(text));
+    }
+
+    private List<JsonNode> entries(String view, String filter) {
+        var answer = view("", view + filter);
         return answer.invalid()
                 ? List.of()
                 : Json.elements(answer.orFail("Cannot list the %s of kind '%s'.".formatted(view, name), REMEDY)

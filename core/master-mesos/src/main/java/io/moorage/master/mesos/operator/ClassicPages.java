@@ -1,8 +1,11 @@
 package io.moorage.master.mesos.operator;
 
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.endpoints.BuildInfo;
 import io.moorage.endpoints.ClassicJson;
+import io.moorage.engine.state.DecidedFramework;
 import io.moorage.master.history.ClusterHistory;
 import io.moorage.master.history.RecordedTask;
 import io.moorage.master.loop.Published;
@@ -16,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The bodies of Mesos' older endpoints, each of one published state. For any thread. */
 final class ClassicPages {
@@ -189,18 +193,40 @@ final class ClassicPages {
     }
 
     void tasks(Published published, Query query, ClassicJson out) throws IOException {
+        var id = query.parameters().get("task_id");
+        var found = id == null
+                ? cluster(published).everyFramework().stream().flatMap(Cluster.Framework::everyTask)
+                : published.state().decided().frameworks().values().stream()
+                        .flatMap(framework -> tasksWithId(published, framework, id));
         var tasks = new ArrayList<>(query.only(
-                query.only(
-                        cluster(published).everyFramework().stream()
-                                .flatMap(Cluster.Framework::everyTask)
-                                .toList(),
-                        "framework_id",
-                        task -> task.key().frameworkId().value()),
-                "task_id",
-                task -> task.key().taskId().value()));
+                found.toList(), "framework_id", task -> task.key().frameworkId().value()));
         tasks.sort(query.ascending() ? BY_TIME : BY_TIME.reversed());
         var page = query.page().of(tasks);
         out.object(() -> out.list("tasks", page, new FrameworkPages(out)::task));
+    }
+
+    /** Visits no other active task, because clients poll for the one that they follow. */
+    private Stream<RecordedTask> tasksWithId(Published published, DecidedFramework framework, String id) {
+        TaskKey key;
+        try {
+            key = new TaskKey(framework.id(), new TaskId(id));
+        } catch (IllegalArgumentException noTaskId) {
+            return Stream.empty();
+        }
+        var state = published.state();
+        var active = state.live()
+                .framework(framework.id())
+                .filter(any -> framework.tornDownAt().isEmpty())
+                .map(live -> live.tasks().get(key.taskId()))
+                .flatMap(state::agent)
+                .map(agent -> agent.tasks().get(key))
+                .map(clusterHistory::story);
+        var past = clusterHistory.framework(framework.id());
+        return Stream.concat(
+                active.stream(),
+                Stream.concat(past.unreachable().stream(), past.completed().stream())
+                        .filter(task -> task.key().equals(key)
+                                && published.sight().tasksInRole(state, framework.id(), task.role())));
     }
 
     void roles(Published published, ClassicJson out) throws IOException {
