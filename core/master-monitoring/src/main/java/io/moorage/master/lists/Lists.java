@@ -71,9 +71,7 @@ public final class Lists {
 
     public Future<ObjectNode> tasks(Read read) {
         var query = TaskRow.LIST.parse(read.parameters);
-        return render(
-                tasks.get(),
-                all -> query.page(all.rows(read.viewer), TaskRow::toJson).put("complete", all.complete()));
+        return render(tasks.get(), all -> all.page(read.viewer, query).put("complete", all.complete()));
     }
 
     /** Returns empty if the task is unknown or hidden from the caller. */

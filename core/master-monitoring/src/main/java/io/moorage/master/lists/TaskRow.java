@@ -20,7 +20,6 @@ import io.moorage.workload.list.Listing;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +29,12 @@ import org.jspecify.annotations.Nullable;
  * those that a page shows.
  */
 abstract sealed class TaskRow {
+    static final String NEWEST_FIRST = "-updatedAt";
+
     private static final int MESSAGE_LENGTH_MAX = 300;
 
     static final Listing<TaskRow> LIST = new Listing<>(
-                    "-updatedAt", Comparator.comparing(TaskRow::id).thenComparing(TaskRow::frameworkId))
+                    NEWEST_FIRST, Comparator.comparing(TaskRow::id).thenComparing(TaskRow::frameworkId))
             .search(row -> List.of(
                     row.id(),
                     row.info().name(),
@@ -62,8 +63,7 @@ abstract sealed class TaskRow {
             .equal("agent", row -> row.place.agentId().value())
             .equal("framework", TaskRow::frameworkId)
             .choice("phase", row -> row.state().terminal() ? "ended" : "active", List.of("active", "ended"))
-            // A task without an update has just been launched.
-            .sort("updatedAt", row -> Objects.requireNonNullElse(row.updatedAt, Instant.MAX))
+            .sort("updatedAt", TaskRow::updatedAt)
             .sort("id", TaskRow::id)
             .sort("name", row -> row.info().name())
             .sort("workload", TaskRow::workload)
@@ -75,7 +75,7 @@ abstract sealed class TaskRow {
 
     private final Place place;
     private final String status;
-    private final @Nullable Instant updatedAt;
+    private final Instant updatedAt;
 
     /** Derived when a page first needs it. Threads that race store the same value. */
     private @Nullable String workload;
@@ -170,7 +170,8 @@ abstract sealed class TaskRow {
     private TaskRow(Place place, TaskState state, Optional<TaskStatus> update, boolean killing) {
         this.place = place;
         status = status(state, update.isEmpty() || update.get().healthy().orElse(true), killing);
-        updatedAt = update.isEmpty() ? null : update.get().timestamp();
+        // A task without an update has just been launched.
+        updatedAt = update.isEmpty() ? Instant.MAX : update.get().timestamp();
     }
 
     abstract TaskKey key();
@@ -193,6 +194,10 @@ abstract sealed class TaskRow {
 
     String status() {
         return status;
+    }
+
+    Instant updatedAt() {
+        return updatedAt;
     }
 
     private String framework() {

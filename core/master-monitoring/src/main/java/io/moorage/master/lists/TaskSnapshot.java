@@ -1,10 +1,13 @@
 package io.moorage.master.lists;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.taskindex.AgentTasks;
+import io.moorage.workload.list.ListQuery;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -65,8 +68,39 @@ final class TaskSnapshot {
         return source.state().unknownAgents().isEmpty();
     }
 
-    Iterable<TaskRow> rows(Viewer viewer) {
-        return () -> visible(viewer).flatMap(part -> part.rows().stream()).iterator();
+    /** Returns a page. The one that the console opens first, which has the newest of all tasks, visits only a few agents. */
+    ObjectNode page(Viewer viewer, ListQuery<TaskRow> query) {
+        if (!query.selectsAllIn(TaskRow.NEWEST_FIRST)) {
+            return query.page(rows(viewer), TaskRow::toJson);
+        }
+        var visible = visible(viewer).toList();
+        // Every part has a row as new as its newest, so the parts that are older than enough others have none on the page.
+        var oldest = visible.stream()
+                .map(TaskTotals::newest)
+                .sorted(Comparator.reverseOrder())
+                .skip(query.end())
+                .findFirst()
+                .orElse(Instant.MIN);
+        var candidates =
+                visible.stream().filter(part -> !part.newest().isBefore(oldest)).toList();
+        var page = query.page(rows(candidates), TaskRow::toJson);
+        var counts = new HashMap<String, Integer>();
+        visible.stream()
+                .flatMap(part -> Stream.of(part.active(), part.ended()))
+                .forEach(some -> some.forEach((status, count) -> counts.merge(status, count, Integer::sum)));
+        counts.forEach(page.putObject("counts")::put);
+        return page.put("total", counts.values().stream().reduce(0, Integer::sum));
+    }
+
+    List<TaskRow> rows(Viewer viewer) {
+        return rows(visible(viewer).toList());
+    }
+
+    private static List<TaskRow> rows(List<TaskTotals> some) {
+        var rows = new ArrayList<TaskRow>(
+                some.stream().mapToInt(part -> part.rows().size()).sum());
+        some.forEach(part -> rows.addAll(part.rows()));
+        return rows;
     }
 
     /** Returns the tasks whose latest update is bad news, the newest first. */

@@ -18,17 +18,23 @@ import io.moorage.api.scheduler.Incarnation;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
+import io.moorage.engine.scene.FakeFramework;
+import io.moorage.engine.scene.Scene;
 import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.history.ClusterHistory;
 import io.moorage.workload.TurnScheduler;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TaskSnapshotTest {
     private static final AgentId AGENT = new AgentId("a");
@@ -67,12 +73,32 @@ class TaskSnapshotTest {
                 .isEqualTo("killing");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0, 1", "0, 3", "2, 2", "11, 5", "40, 5"})
+    void shouldPageTheNewestTasksAsASearchOfAllWould(String offset, String limit) {
+        var scene = new Scene();
+        var agents = Stream.of("a", "b", "c", "d", "e", "f").map(scene::agent).toList();
+        var framework = new FakeFramework(scene, "work").subscribe();
+        for (int i = 0; i < 14; i++) {
+            var agent = agents.get(i * 5 % agents.size());
+            framework.runs("task" + i, agent);
+            scene.advance(Duration.ofMillis(i % 3));
+        }
+        var tasks = new TaskSnapshot(
+                new TaskSource(scene.state(), new ClusterHistory((history, event) -> {}), List.of()), Optional.empty());
+        var viewer = new Viewer(scene.state(), Sight.ALL);
+        var query = TaskRow.LIST.parse(Map.of("offset", List.of(offset), "limit", List.of(limit)));
+
+        assertThat(query.selectsAllIn(TaskRow.NEWEST_FIRST)).isTrue();
+        assertThat(tasks.page(viewer, query)).isEqualTo(query.page(tasks.rows(viewer), TaskRow::toJson));
+    }
+
     private TaskRow rowAfter(Change... changes) {
         for (var change : changes) {
             state = ClusterAppliers.apply(state, change);
         }
         snapshot = Optional.of(new TaskSnapshot(
                 new TaskSource(state, new ClusterHistory((history, event) -> {}), List.of()), snapshot));
-        return snapshot.get().rows(new Viewer(state, Sight.ALL)).iterator().next();
+        return snapshot.get().rows(new Viewer(state, Sight.ALL)).getFirst();
     }
 }

@@ -7,6 +7,7 @@ import io.moorage.workload.json.JsonText;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Function;
@@ -20,6 +21,10 @@ public final class ListQuery<T> {
     private final Function<T, String> status;
     private final Set<String> statuses;
     private final Comparator<T> order;
+
+    /** The sort key, if the request has no filter. */
+    private final Optional<String> plainSort;
+
     private final int offset;
     private final int limit;
 
@@ -28,12 +33,14 @@ public final class ListQuery<T> {
             Function<T, String> status,
             Set<String> statuses,
             Comparator<T> order,
+            Optional<String> plainSort,
             int offset,
             int limit) {
         this.matches = matches;
         this.status = status;
         this.statuses = statuses;
         this.order = order;
+        this.plainSort = plainSort;
         this.offset = offset;
         this.limit = limit;
     }
@@ -67,6 +74,16 @@ public final class ListQuery<T> {
         return json;
     }
 
+    /** Returns whether the request asks for all rows, sorted by this key. */
+    public boolean selectsAllIn(String sort) {
+        return plainSort.equals(Optional.of(sort));
+    }
+
+    /** Returns the number of rows up to the end of the page. */
+    public long end() {
+        return (long) offset + limit;
+    }
+
     /** Returns the matching rows of all pages, in order. */
     public Stream<T> all(Collection<T> rows) {
         return rows.stream()
@@ -80,7 +97,7 @@ public final class ListQuery<T> {
     }
 
     private void keep(PriorityQueue<T> first, T row) {
-        if (first.size() < (long) offset + limit) {
+        if (first.size() < end()) {
             first.add(row);
         } else if (!first.isEmpty() && order.compare(row, first.element()) < 0) {
             first.remove();

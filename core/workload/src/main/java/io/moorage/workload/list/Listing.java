@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -28,6 +29,7 @@ public final class Listing<T> {
     static final int SEARCH_LENGTH_MAX = 500;
 
     private static final String STATUS = "status";
+    private static final List<String> PAGING = List.of("sort", "offset", "limit");
     private static final List<String> STANDARD = List.of("q", STATUS, "sort", "offset", "limit");
 
     private final String defaultSort;
@@ -104,11 +106,13 @@ public final class Listing<T> {
             var value = given.get(filter.getKey());
             matches = value == null ? matches : filter.getValue().apply(value).and(matches);
         }
+        var sort = given.getOrDefault("sort", defaultSort);
         return new ListQuery<>(
                 matches,
                 status,
                 given.containsKey(STATUS) ? choices(STATUS, given.get(STATUS), statuses) : Set.of(),
-                order(given.getOrDefault("sort", defaultSort)),
+                order(sort),
+                Optional.of(sort).filter(any -> PAGING.containsAll(given.keySet())),
                 number(given, "offset", 0, Integer.MAX_VALUE),
                 number(given, "limit", LIMIT_DEFAULT, LIMIT_MAX));
     }

@@ -75,7 +75,7 @@ public final class PodKind extends ServiceKind {
     }
 
     @Override
-    public Optional<Workload> listedTasks(Turn turn, String id) {
+    public Optional<Workload> listedTasks(Turn turn, String id, String start) {
         return Optional.empty();
     }
 

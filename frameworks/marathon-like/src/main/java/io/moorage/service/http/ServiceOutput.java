@@ -59,9 +59,7 @@ record ServiceOutput(ServiceEngine engine, ServiceKind.Sources sources, Turn tur
     }
 
     private Stream<ObjectNode> tasks(App app) {
-        return engine.state().instances(app.id()).stream()
-                .filter(one -> !one.isPod())
-                .map(one -> TaskJson.task(one, app));
+        return engine.state().instances(app.id()).stream().map(one -> TaskJson.task(one, app));
     }
 
     private ObjectNode info(App app, boolean single) {
