@@ -7,6 +7,7 @@ import io.moorage.workload.json.JsonText;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Function;
@@ -20,6 +21,10 @@ public final class ListQuery<T> {
     private final Function<T, String> status;
     private final Set<String> statuses;
     private final Comparator<T> order;
+
+    /** The sort key, if the request has no filter. */
+    private final Optional<String> plainSort;
+
     private final int offset;
     private final int limit;
 
@@ -28,12 +33,14 @@ public final class ListQuery<T> {
             Function<T, String> status,
             Set<String> statuses,
             Comparator<T> order,
+            Optional<String> plainSort,
             int offset,
             int limit) {
         this.matches = matches;
         this.status = status;
         this.statuses = statuses;
         this.order = order;
+        this.plainSort = plainSort;
         this.offset = offset;
         this.limit = limit;
     }
@@ -43,13 +50,13 @@ public final class ListQuery<T> {
      * that filter. Only the rows up to the end of the page are sorted, and only those on it are rendered.
      */
     public ObjectNode page(Iterable<T> rows, Function<T, ? extends JsonNode> render) {
-        var counts = new HashMap<String, Integer>();
+        var counts = new HashMap<String, int[]>();
         var first = new PriorityQueue<T>(order.reversed());
         int total = 0;
         for (var row : rows) {
             if (matches.test(row)) {
                 var value = status.apply(row);
-                counts.merge(value, 1, Integer::sum);
+                counts.computeIfAbsent(value, absent -> new int[1])[0]++;
                 if (selects(value)) {
                     total++;
                     keep(first, row);
@@ -58,12 +65,23 @@ public final class ListQuery<T> {
         }
         counts.remove("");
         var json = JsonText.object().put("total", total).put("offset", offset).put("limit", limit);
-        counts.forEach(json.putObject("counts")::put);
+        var byStatus = json.putObject("counts");
+        counts.forEach((value, count) -> byStatus.put(value, count[0]));
         var items = json.putArray("items");
         while (first.size() > offset) {
             items.insert(0, render.apply(first.remove()));
         }
         return json;
+    }
+
+    /** Returns whether the request asks for all rows, sorted by this key. */
+    public boolean selectsAllIn(String sort) {
+        return plainSort.equals(Optional.of(sort));
+    }
+
+    /** Returns the number of rows up to the end of the page. */
+    public long end() {
+        return (long) offset + limit;
     }
 
     /** Returns the matching rows of all pages, in order. */
@@ -79,7 +97,7 @@ public final class ListQuery<T> {
     }
 
     private void keep(PriorityQueue<T> first, T row) {
-        if (first.size() < (long) offset + limit) {
+        if (first.size() < end()) {
             first.add(row);
         } else if (!first.isEmpty() && order.compare(row, first.element()) < 0) {
             first.remove();

@@ -83,6 +83,11 @@ private Instant answeredBy = Instant.MIN;
         return subscribed;
     }
 
+    /** Returns whether every task is {@link #settled}. */
+    public boolean allSettled() {
+        return unsettled.isEmpty();
+    }
+
     /** Returns whether the task's agent has reported or is known to be unavailable. */
     public boolean settled(I instance) {
         return !unsettled.contains(instance.agentId());
