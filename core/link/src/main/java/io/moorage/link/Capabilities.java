@@ -25,8 +25,11 @@ public final class Capabilities {
     /** A master stores resources that belong to no agent, and an agent runs tasks that hold some. */
     public static final String CLUSTER_RESOURCES = "cluster-resources";
 
-    public static final SortedSet<String> MASTER =
-            sorted(Set.of(CLUSTER_RESOURCES, PythonEnvironment.CAPABILITY, VolumeCopy.CAPABILITY, WITNESSES));
+    /** A master sends a {@link ServiceSample} of a large service, and an agent follows the services that it uses. */
+    public static final String SERVICE_SAMPLES = "service-samples";
+
+    public static final SortedSet<String> MASTER = sorted(
+            Set.of(CLUSTER_RESOURCES, PythonEnvironment.CAPABILITY, SERVICE_SAMPLES, VolumeCopy.CAPABILITY, WITNESSES));
 
     /** The capabilities of agents. {@link RuntimeStatus#CAPABILITIES} lists those that depend on the host. */
     public static final SortedSet<String> AGENT = sorted(Set.of(
@@ -34,6 +37,7 @@ public final class Capabilities {
             ENVIRONMENTS,
             PythonEnvironment.CAPABILITY,
             RuntimeStatus.BUILDAH,
+            SERVICE_SAMPLES,
             STORE_COPY,
             VolumeCopy.CAPABILITY,
             WITNESSES));

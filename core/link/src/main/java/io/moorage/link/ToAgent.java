@@ -243,7 +243,8 @@ public sealed interface ToAgent extends LinkMessage {
     record ReadMetrics(long requestId) implements ToAgent {}
 
     /**
-     * Changes of the services' addresses. Each link begins with all services that the leader knows.
+     * Changes of the services' addresses. Each link begins with all services that the leader knows. Of a large one, an agent gets a
+     * {@link ServiceSample} until it sends {@link ToMaster.FollowServices}.
      *
      * @param first whether this message begins a link's list, so that the services from earlier links are unconfirmed
      * @param awaited if present, the agent now has all that the leader knows, which lacks only the services of these frameworks

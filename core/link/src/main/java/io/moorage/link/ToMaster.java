@@ -256,6 +256,21 @@ public sealed interface ToMaster extends LinkMessage {
         }
     }
 
+    /**
+     * Starts or stops following services, for the rest of this link. A follower gets all addresses and their changes, and a
+     * former follower a new {@link ServiceSample}.
+     */
+    @TypeName("FollowServices")
+    @Requires(Capabilities.SERVICE_SAMPLES)
+    record FollowServices(boolean follow, List<String> names) implements ToMaster {
+        /** The master ignores further names. */
+        public static final int NAMES_MAX = 1_000;
+
+        public FollowServices {
+            names = List.copyOf(names);
+        }
+    }
+
     /** The response to {@link ToAgent.CheckWithdrawals}. */
     @TypeName("WithdrawalsInUse")
     record WithdrawalsInUse(List<Long> ids) implements ToMaster {

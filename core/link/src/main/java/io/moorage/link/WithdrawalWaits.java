@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A master's open {@link Withdrawal}s. It polls the agents until none uses the addresses, with one question at a time on each
- * link, and repeats only what an agent has reported as in use. One thread at a time.
+ * A master's open {@link Withdrawal}s. It polls the {@link ServiceUsers} until none uses the addresses, with one question at a time
+ * on each link, and repeats only what an agent has reported as in use. One thread at a time.
  */
 public final class WithdrawalWaits {
     /** Further waits time out at once. */
@@ -35,9 +35,11 @@ public final class WithdrawalWaits {
 
     private final NavigableMap<Long, Wait> waits = new TreeMap<>();
     private final Map<Long, Agent> agents = new HashMap<>();
+    private final Map<String, ServiceUsers> users = new HashMap<>();
     private long lastId;
 
-    private record Wait(Withdrawal withdrawal, Instant deadline, Consumer<IoEvent> result, String callId) {}
+    private record Wait(
+            Withdrawal withdrawal, ServiceUsers users, Instant deadline, Consumer<IoEvent> result, String callId) {}
 
     private static final class Agent {
         Instant askedAt = Instant.MAX;
@@ -46,13 +48,22 @@ public final class WithdrawalWaits {
         Set<Long> inUse = Set.of();
     }
 
+    /** Sets whom the next waits for a service ask. */
+    public void limit(String service, ServiceUsers asked) {
+        if (users.size() >= WAITS_MAX) {
+            users.clear();
+        }
+        users.put(service, asked);
+    }
+
     public void add(IoCall.AwaitWithdrawal call, Instant now, Consumer<IoEvent> result) {
         if (waits.size() >= WAITS_MAX) {
             result.accept(new IoEvent.Withdrawn(call.id(), false));
             return;
         }
         var withdrawal = new Withdrawal(++lastId, call.service(), call.addresses());
-        waits.put(lastId, new Wait(withdrawal, now.plus(TIMEOUT), result, call.id()));
+        var asked = users.getOrDefault(call.service(), ServiceUsers.ALL);
+        waits.put(lastId, new Wait(withdrawal, asked, now.plus(TIMEOUT), result, call.id()));
     }
 
     public void received(long link, ToMaster.WithdrawalsInUse response) {
@@ -69,10 +80,13 @@ public final class WithdrawalWaits {
         agents.keySet().retainAll(links);
         links.forEach(link -> agents.computeIfAbsent(link, first -> new Agent()));
         complete(now);
+        if (waits.isEmpty()) {
+            users.clear();
+        }
         for (var link : links) {
             var agent = agents.get(link);
             if (agent != null && agent.askedAt.equals(Instant.MAX)) {
-                question(agent, now).ifPresent(message -> send.accept(link, message));
+                question(link, agent, now).ifPresent(message -> send.accept(link, message));
             }
         }
         return waits.isEmpty()
@@ -101,7 +115,7 @@ public final class WithdrawalWaits {
         }
     }
 
-    private Optional<ToAgent> question(Agent agent, Instant now) {
+    private Optional<ToAgent> question(long link, Agent agent, Instant now) {
         var items = new ArrayList<Withdrawal>();
         agent.inUse.stream()
                 .sorted()
@@ -109,14 +123,17 @@ public final class WithdrawalWaits {
                 .forEach(wait -> items.add(wait.withdrawal()));
         int size = items.stream().mapToInt(WithdrawalWaits::size).sum();
         for (var wait : waits.tailMap(agent.answered, false).values()) {
-            size += size(wait.withdrawal());
-            if (size > ADDRESSES_MAX) {
-                break;
+            if (wait.users().includes(link)) {
+                size += size(wait.withdrawal());
+                if (size > ADDRESSES_MAX) {
+                    break;
+                }
+                items.add(wait.withdrawal());
             }
-            items.add(wait.withdrawal());
             agent.asked = wait.withdrawal().id();
         }
         if (items.isEmpty()) {
+            agent.answered = agent.asked;
             return Optional.empty();
         }
         agent.askedAt = now;

@@ -42,6 +42,22 @@ class WithdrawalWaitsTest {
     }
 
     @Test
+    void shouldAskOnlyTheUsersOfAServiceAndLaterLinks() {
+        waits.limit("a", new ServiceUsers(Set.of(1L), 2));
+        add("a");
+        poll(1L, 2L, 3L);
+        assertThat(questions).containsOnlyKeys(1L, 3L);
+
+        respond(1, "");
+        poll(1L, 2L, 3L);
+        assertThat(results).isEmpty();
+        respond(3, "");
+        poll(1L, 2L, 3L);
+
+        assertThat(results).containsExactly(new IoEvent.Withdrawn("a", true));
+    }
+
+    @Test
     void shouldWaitForASilentAgentOnlyOnceAndNotForAClosedLink() {
         add("a");
         poll(1L, 2L);

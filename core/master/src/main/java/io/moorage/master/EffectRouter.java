@@ -41,6 +41,7 @@ final class EffectRouter implements LoopOutlet {
         var links = kernel.agents().links();
         var host = kernel.plugins().host();
         switch (effect) {
+            case Effect.LimitWithdrawals e -> links.withdrawals().limit(e.service(), e.users());
             case Effect.SendToAgent e -> links.send(e.session(), e.message());
             case Effect.BindAgentLink e -> links.bind(e.session(), e.agentId());
             case Effect.CloseAgentLink e -> links.close(e.session(), e.sentence());

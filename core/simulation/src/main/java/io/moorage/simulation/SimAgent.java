@@ -44,6 +44,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -60,6 +61,7 @@ public final class SimAgent implements SimLink.End {
     private final SimSecrets secrets;
     private final SimSecretUpdates secretUpdates;
     private AddressReceiver addresses = new AddressReceiver();
+    private Set<String> needed = Set.of();
     private Optional<ToAgent.Protection> protection = Optional.empty();
     private List<ServiceAddresses.Address> forwarded = List.of();
     private final SimTaskFiles files;
@@ -137,6 +139,12 @@ public final class SimAgent implements SimLink.End {
     /** Returns the published services, or empty while this run of the agent has no complete list. */
     public Optional<List<ServiceAddresses>> services() {
         return addresses.services();
+    }
+
+    /** Sets the services that tasks use. The forwarder remembers them for the agent's next run. */
+    public void use(Set<String> services) {
+        needed = services;
+        addresses.need(services);
     }
 
     public boolean up() {
@@ -278,6 +286,7 @@ public final class SimAgent implements SimLink.End {
         host.abandon();
         secrets.stop();
         addresses = new AddressReceiver();
+        addresses.need(needed);
         protection = Optional.empty();
         files.stop();
         executors.values().forEach(SimExecutor::disconnect);
@@ -318,7 +327,7 @@ public final class SimAgent implements SimLink.End {
                 Epoch epoch = frame.epoch().orElseThrow(() -> world.broken("A master's frame has no epoch."));
                 pause = toAgent instanceof ToAgent.Registered ? LinkProtocol.RECONNECT.first() : pause;
                 if (toAgent instanceof ToAgent.Addresses changes) {
-                    addresses.receive(changes);
+                    addresses.receive(changes, link::sendToMaster);
                 }
                 if (toAgent instanceof ToAgent.Protection next) {
                     protection = Optional.of(next.after(protection));

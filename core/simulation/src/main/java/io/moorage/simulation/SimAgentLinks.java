@@ -12,6 +12,7 @@ import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
 import io.moorage.link.RegistrationCheck;
 import io.moorage.link.RegistryPosition;
+import io.moorage.link.ServiceUsers;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.moorage.link.WithdrawalWaits;
@@ -100,6 +101,10 @@ final class SimAgentLinks implements SimLink.End {
             }
             link.sendToAgent(epoch, message);
         }
+    }
+
+    void limitWithdrawals(String service, ServiceUsers users) {
+        withdrawals.limit(service, users);
     }
 
     void await(IoCall.AwaitWithdrawal call, Consumer<IoEvent> result) {
@@ -195,6 +200,8 @@ final class SimAgentLinks implements SimLink.End {
                     fromAgent(agentId, id -> new Command.AgentCountedConnections(id, link.id(), report));
                 }
             }
+            case ToMaster.FollowServices request ->
+                fromAgent(agentId, id -> new Command.AgentFollowedServices(id, link.id(), request));
             case ToMaster.MeshReport report -> {
                 if (agentId != null) {
                     fromAgent(

@@ -750,6 +750,7 @@ public final class SimMaster {
     private void perform(Epoch epoch, Effect effect) {
         world.reach("effect " + effect.getClass().getSimpleName());
         switch (effect) {
+            case Effect.LimitWithdrawals limit -> links.limitWithdrawals(limit.service(), limit.users());
             case Effect.SendToAgent send -> links.send(epoch, send.session(), send.message());
             case Effect.BindAgentLink bind -> links.bind(bind.session(), bind.agentId());
             case Effect.CloseAgentLink close -> links.close(close.session());

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.link.ServiceSample;
 import io.moorage.service.ServiceSchedulerFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -74,16 +76,20 @@ class AddressWorldsTest {
         cluster.converge(Duration.ofMinutes(20));
 
         cluster.runUntil("all agents list five instances", Duration.ofMinutes(20), () -> allList(cluster, 5));
+
+        cluster.agents().forEach(agent -> agent.use(Set.of()));
+        cluster.runUntil("all agents list a sample", Duration.ofMinutes(1), () -> allList(cluster, ServiceSample.SIZE));
     }
 
     private static SimCluster boot(int seed) {
         var cluster = new SimCluster(seed, 3, 1 + 2 * (seed % 2))
                 .host(SERVICE, new ServiceSchedulerFactory())
                 .boot();
-        var app = "{\"cmd\":\"run\",\"cpus\":0.5,\"mem\":64,\"instances\":4,\"ports\":[0]}";
+        cluster.agents().forEach(agent -> agent.use(Set.of("/web")));
+        var app = "{\"cmd\":\"run\",\"cpus\":0.5,\"mem\":64,\"instances\":6,\"ports\":[0]}";
         cluster.run(Duration.ofSeconds(10));
         assertThat(put(cluster, app)).isEqualTo(201);
-        cluster.runUntil("all agents list four instances", Duration.ofSeconds(30), () -> allList(cluster, 4));
+        cluster.runUntil("all agents list six instances", Duration.ofSeconds(30), () -> allList(cluster, 6));
         return cluster;
     }
 

@@ -192,6 +192,20 @@ class IngressViewTest {
         assertThat(automaticHosts()).containsExactly("b.test");
     }
 
+    @Test
+    void shouldSendAProxyNoInstancesOfPortsThatItDoesNotServe() {
+        deploy("'ports':[0],'labels':{'HAPROXY_GROUP':'inner'}");
+        assertThat(host.get("/v2/discovery").at("/services/0/tasks")).hasSize(1);
+
+        var own = host.get("/v2/discovery?tasks=false&groups=inner,outer");
+        var foreign = host.get("/v2/discovery?tasks=false&groups=outer");
+
+        assertThat(own.at("/services/0/tasks")).isEmpty();
+        assertThat(own.at("/services/0/ports/0/backends")).hasSize(1);
+        assertThat(foreign.at("/services/0/id").asText()).isEqualTo("/web");
+        assertThat(foreign.findValues("host")).isEmpty();
+    }
+
     private List<String> automaticHosts() {
         return host.get("/v2/discovery/automatic-hosts")
                 .path("hosts")

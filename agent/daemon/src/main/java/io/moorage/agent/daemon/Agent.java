@@ -42,7 +42,6 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
-import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceConnections;
 import io.moorage.codec.RecordCodec;
 import io.moorage.endpoints.SteadyClock;
@@ -66,18 +65,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -378,12 +376,17 @@ public final class Agent implements AutoCloseable {
                         cause -> cause.contains("empty data directory") ? cause + namedVolumes.rejoinAdvice() : cause);
     }
 
-    /** Sets the consumers of the services' first complete list and of later changes. They must not block. */
-    public void sendAddressesTo(
-            Consumer<Collection<ServiceAddresses>> first,
-            BiConsumer<Collection<ServiceAddresses>, Collection<String>> later) {
+    /** Sets the consumer of the services' first complete list and of later changes. It must not block. */
+    public void sendAddressesTo(AddressReceiver.Listener listener) {
         synchronized (addresses) {
-            addresses.connect(first, later);
+            addresses.connect(listener);
+        }
+    }
+
+    /** Sets the services of which this agent needs all addresses. */
+    public void needAddressesOf(Set<String> services) {
+        synchronized (addresses) {
+            addresses.need(services);
         }
     }
 
@@ -630,7 +633,7 @@ public final class Agent implements AutoCloseable {
             }
             if (message instanceof ToAgent.Addresses changes) {
                 synchronized (addresses) {
-                    addresses.receive(changes);
+                    addresses.receive(changes, request -> link.send(linkId, request));
                 }
                 return true;
             }

@@ -6,9 +6,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The services as of the last successful poll. Not thread-safe. */
 public final class Catalog {
@@ -21,6 +25,7 @@ public final class Catalog {
 
     private final MasterApi masters;
     private final String view;
+    private final Predicate<Service> kept;
     private SortedMap<String, Service> services = new TreeMap<>();
     private volatile String cursor = "";
     private boolean registered;
@@ -30,8 +35,24 @@ public final class Catalog {
 
     /** @param view the query parameters that select the ports */
     public Catalog(MasterApi masters, String view) {
+        this(masters, view, service -> true);
+    }
+
+    private Catalog(MasterApi masters, String view, Predicate<Service> kept) {
         this.masters = masters;
         this.view = view;
+        this.kept = kept;
+    }
+
+    /** Returns the catalog of a proxy with these groups. It gets no instances of the services that the proxy does not serve. */
+    public static Catalog ofProxy(MasterApi masters, String view, Set<String> groups) {
+        // The master's selection only saves traffic, so names that would need escaping can do without it.
+        boolean selects = !groups.isEmpty() && groups.stream().allMatch(group -> group.matches("[\\w.-]+"));
+        return new Catalog(
+                masters,
+                view + "&tasks=false" + (selects ? "&groups=" + String.join(",", new TreeSet<>(groups)) : ""),
+                service -> Stream.concat(service.ports().stream(), service.udpPorts().stream())
+                        .anyMatch(port -> port.isInGroups(groups)));
     }
 
     /**
@@ -48,15 +69,15 @@ public final class Catalog {
             return false;
         }
         var next = new TreeMap<>(services);
-        apply(page, json.path("ids"), next);
+        boolean changed = apply(page, json.path("ids"), next) || cursor.isEmpty();
         while (page.more()) {
             json = masters.send("GET", PATH + "?cursor=" + page.cursor() + view);
             page = read(json, Page.class);
-            apply(page, json.path("ids"), next);
+            changed |= apply(page, json.path("ids"), next);
         }
         services = next;
         cursor = page.cursor();
-        return true;
+        return changed;
     }
 
     /** Returns when there is a change to poll, or after a fraction of a second. */
@@ -78,13 +99,22 @@ public final class Catalog {
         return needsDescription;
     }
 
-    private void apply(Page page, JsonNode ids, Map<String, Service> next) throws IOException {
-        for (var service : page.services()) {
-            next.put(service.path("id").asText(), read(service, Service.class));
+    private boolean apply(Page page, JsonNode ids, Map<String, Service> next) throws IOException {
+        boolean changed = false;
+        for (var json : page.services()) {
+            var service = read(json, Service.class);
+            if (kept.test(service)) {
+                next.put(service.id(), service);
+                changed = true;
+            } else {
+                changed |= next.remove(service.id()) != null;
+            }
         }
         if (ids.isArray()) {
-            next.keySet().retainAll(ids.valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
+            changed |= next.keySet()
+                    .retainAll(ids.valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
         }
+        return changed;
     }
 
     public static <R> R read(JsonNode json, Class<R> type) throws IOException {

@@ -53,7 +53,7 @@ public final class ServiceProxy implements AutoCloseable {
         balancer = new Balancer(log.counts);
         var masters = clients.get();
         registration = new Registration(masters);
-        catalog = new Catalog(masters, "&addressLists=true&logins=true");
+        catalog = Catalog.ofProxy(masters, "&addressLists=true&logins=true", config.groups());
 
         certificates = new HostCertificates(clients.get());
         challenges = new ChallengeFeed(clients.get());

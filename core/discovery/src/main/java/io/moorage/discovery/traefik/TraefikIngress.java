@@ -81,7 +81,7 @@ public final class TraefikIngress implements AutoCloseable {
                 settings.publicHttpsPort(),
                 settings.groups(),
                 Set.copyOf(settings.servicePorts())::contains);
-        catalog = new Catalog(masters, "&view=ingress");
+        catalog = Catalog.ofProxy(masters, "&view=ingress", settings.groups());
 
         secrets = new HostCertificates(clients.get());
         challenges = new ChallengeFeed(clients.get());

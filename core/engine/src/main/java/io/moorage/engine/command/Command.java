@@ -74,6 +74,9 @@ public sealed interface Command {
     record AgentCountedConnections(AgentId agentId, long session, ToMaster.ConnectionReport report)
             implements Command {}
 
+    /** An agent starts or stops following the addresses of services. */
+    record AgentFollowedServices(AgentId agentId, long session, ToMaster.FollowServices request) implements Command {}
+
     /** An agent asks the leader to confirm their contact. */
     record AgentCheckedIn(AgentId agentId, long session, long round) implements Command {}
 

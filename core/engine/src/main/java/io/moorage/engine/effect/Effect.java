@@ -14,6 +14,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.volume.DataLoss;
 import io.moorage.engine.allocation.Snapshot;
 import io.moorage.engine.explain.Explanation;
+import io.moorage.link.ServiceUsers;
 import io.moorage.link.ToAgent;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +25,9 @@ import java.util.Optional;
 public sealed interface Effect {
     /** Says this to an agent over the link of that session; void if the link is closed. */
     record SendToAgent(long session, ToAgent message) implements Effect {}
+
+    /** Names the agents to ask about the withdrawals from this service that follow in the same turn. */
+    record LimitWithdrawals(String service, ServiceUsers users) implements Effect {}
 
     /** The agent of this link is registered under that id. */
     record BindAgentLink(long session, AgentId agentId) implements Effect {}

@@ -59,7 +59,7 @@ class AddressFeedTest {
 
     private static Optional<List<ServiceAddresses>> book(FakeAgent of) {
         var receiver = new AddressReceiver();
-        of.heard(ToAgent.Addresses.class).forEach(receiver::receive);
+        of.heard(ToAgent.Addresses.class).forEach(message -> receiver.receive(message, request -> {}));
         return receiver.services();
     }
 

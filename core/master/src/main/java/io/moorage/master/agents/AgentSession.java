@@ -402,6 +402,8 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
                 agentId.ifPresent(id -> submit(new Command.AgentReportedVolumes(id, number, report)));
             case ToMaster.ConnectionReport report ->
                 agentId.ifPresent(id -> submit(new Command.AgentCountedConnections(id, number, report)));
+            case ToMaster.FollowServices request ->
+                agentId.ifPresent(id -> submit(new Command.AgentFollowedServices(id, number, request)));
             case ToMaster.MeshReport report -> agentId.ifPresent(id -> meshReport(id, report));
             case ToMaster.CheckIn checkIn ->
                 agentId.ifPresent(id -> submit(new Command.AgentCheckedIn(id, number, checkIn.round())));

@@ -2,6 +2,7 @@ package io.moorage.master.agents;
 
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
+import io.moorage.link.ServiceUsers;
 import io.moorage.link.ToMaster;
 import io.moorage.link.WithdrawalWaits;
 import io.vertx.core.Context;
@@ -32,6 +33,10 @@ public final class AgentWithdrawals {
                 context.runOnContext(afterOtherCalls -> poll());
             }
         });
+    }
+
+    public void limit(String service, ServiceUsers users) {
+        context.runOnContext(nothing -> waits.limit(service, users));
     }
 
     void received(long link, ToMaster.WithdrawalsInUse response) {

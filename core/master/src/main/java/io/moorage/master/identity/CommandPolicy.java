@@ -123,6 +123,7 @@ record CommandPolicy(Authority authority, ClusterState state) {
             case Command.ArchiveProgress c -> never(command);
             case Command.AgentReportedVolumes c -> never(command);
             case Command.AgentCountedConnections c -> never(command);
+            case Command.AgentFollowedServices c -> never(command);
             case Command.AgentCheckedIn c -> never(command);
             case Command.AgentMeasuredDisk c -> never(command);
             case Command.AgentReportedMesh c -> never(command);

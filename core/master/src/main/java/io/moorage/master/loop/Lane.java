@@ -42,6 +42,7 @@ public enum Lane {
             case Command.AgentReportedVolumes c -> CALLS;
             case Command.ChangeVolume c -> CALLS;
             case Command.AgentCountedConnections c -> CALLS;
+            case Command.AgentFollowedServices c -> CALLS;
             case Command.AgentCheckedIn c -> CALLS;
             case Command.AgentMeasuredDisk c -> CALLS;
             case Command.AgentReportedMesh c -> CALLS;

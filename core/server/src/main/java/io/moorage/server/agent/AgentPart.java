@@ -264,7 +264,8 @@ public final class AgentPart {
                 access.receive(protection);
                 fetcher.protectServices(access.enabled());
             });
-            agent.sendAddressesTo(addresses::replace, addresses::change);
+            addresses.sendNeedsTo(agent::needAddressesOf);
+            agent.sendAddressesTo(addresses::update);
             if (users.switches()) {
                 AgentFirewall.claimTable(extensions.stateOf(PortFilter.PLUGIN));
             }

@@ -275,7 +275,7 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
     }
 
     /** A socket takes one message at a time. */
-    private synchronized void say(ToMaster message) {
+    public synchronized void say(ToMaster message) {
         var bytes = FRAMES.encode(
                 new Frame(LinkProtocol.VERSION, order.next(), order.received(), Optional.empty(), message));
         sent = sent.thenCompose(ready -> ready.sendBinary(ByteBuffer.wrap(bytes), true));

@@ -21,11 +21,13 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /** A simulated agent with the production address book and template refresh. It writes real files, but runs no process. */
 final class TemplateAgent implements LinkedAgent.Watcher, AutoCloseable {
@@ -36,11 +38,13 @@ final class TemplateAgent implements LinkedAgent.Watcher, AutoCloseable {
     private final BenchMaster master;
     private final TemplateProgress progress;
     private final List<ContainerId> watched = new CopyOnWriteArrayList<>();
+    private final List<TaskInfo> waiting = new ArrayList<>();
 
     TemplateAgent(BenchMaster master, TemplateProgress progress) {
         this.master = master;
         this.progress = progress;
-        receiver.connect(book::replace, book::change);
+        receiver.connect(book::update);
+        book.sendNeedsTo(receiver::need);
     }
 
     void connect(HttpClient client, String hostname, Resources resources) {
@@ -51,8 +55,9 @@ final class TemplateAgent implements LinkedAgent.Watcher, AutoCloseable {
     public void received(ToAgent message) {
         if (message instanceof ToAgent.Addresses addresses) {
             progress.messages.incrementAndGet();
-            receiver.receive(addresses);
+            receiver.receive(addresses, request -> link.join().say(request));
             progress.appliedNanos = System.nanoTime();
+            waiting.removeIf(this::startWithFiles);
         } else if (message instanceof ToAgent.Kill) {
             progress.kills.incrementAndGet();
         } else if (message instanceof ToAgent.Launch launch) {
@@ -63,7 +68,19 @@ final class TemplateAgent implements LinkedAgent.Watcher, AutoCloseable {
     private void start(FrameworkId frameworkId, TaskInfo task) {
         if (task.configFiles().isEmpty()) {
             progress.backendStarted(healthy -> link.join().reportHealth(frameworkId, task.taskId(), healthy));
-            return;
+        } else if (!startWithFiles(task)) {
+            waiting.add(task);
+        }
+    }
+
+    /** Returns false if the agent has to wait for all addresses of a service. */
+    private boolean startWithFiles(TaskInfo task) {
+        var services = task.configFiles().values().stream()
+                .flatMap(file -> file.services().stream())
+                .collect(Collectors.toSet());
+        book.need(task.taskId(), services);
+        if (book.excerpt(services).isEmpty()) {
+            return false;
         }
         try {
             var id = new ContainerId(UUID.randomUUID().toString());
@@ -75,6 +92,7 @@ final class TemplateAgent implements LinkedAgent.Watcher, AutoCloseable {
             templates.create();
             refresher.watch(id, templates);
             watched.add(id);
+            return true;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -125,10 +125,10 @@ final class CatalogJson {
         return json.put("id", id.value());
     }
 
-    /** Writes an app's entry with the instances that DNS publishes. */
+    /** Writes an app's entry, with the instances that DNS publishes if the reader gets those. */
     static ObjectNode write(ServiceState state, App app, CatalogReader reader, Requester caller) {
-        var instances = InstanceAddress.of(state, app, Instance::serves);
-        var entry = CatalogEntry.of(state, app, () -> instances);
+        var instances = reader.tasks() ? InstanceAddress.of(state, app, Instance::serves) : List.<InstanceAddress>of();
+        var entry = reader.tasks() ? CatalogEntry.of(state, app, () -> instances) : CatalogEntry.of(state, app);
         var json = write(entry, app.id().taskName(), app.createdAt().toEpochMilli(), reader, caller);
         instances.forEach(address -> writeTask(json.withArrayProperty("tasks").addObject(), address));
         return json;

@@ -7,25 +7,42 @@ import io.moorage.service.model.Networking;
 import io.moorage.workload.http.Call;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Selects the ports and routes that a client of the catalog gets. It never gets a port whose restriction it does not enforce.
  *
  * @param traefik whether it is {@code moor ingress}, which gets only the TCP ports that the user has made public
+ * @param tasks whether it gets the instances as DNS publishes them, which a proxy does not need
+ * @param groups the proxy groups of which it gets the ports; empty for all
  */
-record CatalogReader(boolean addressLists, boolean logins, boolean traefik) {
+record CatalogReader(boolean addressLists, boolean logins, boolean traefik, boolean tasks, Set<String> groups) {
     static final CatalogReader PROXY = new CatalogReader(true, true, false);
     static final CatalogReader TRAEFIK = new CatalogReader(true, true, true);
 
+    CatalogReader(boolean addressLists, boolean logins, boolean traefik) {
+        this(addressLists, logins, traefik, true, Set.of());
+    }
+
     static CatalogReader of(Call call) {
-        return call.parameter("view").equals(Optional.of("ingress"))
-                ? TRAEFIK
-                : new CatalogReader(call.flag("addressLists", false), call.flag("logins", false), false);
+        boolean traefik = call.parameter("view").equals(Optional.of("ingress"));
+        return new CatalogReader(
+                traefik || call.flag("addressLists", false),
+                traefik || call.flag("logins", false),
+                traefik,
+                call.flag("tasks", true),
+                call.parameter("groups").filter(text -> !text.isEmpty()).stream()
+                        .flatMap(text -> Stream.of(text.split(",", -1)))
+                        .collect(Collectors.toSet()));
     }
 
     boolean gets(CatalogEntry entry, int index, Requester caller) {
         var networking = entry.networking();
+        var own = networking.ports().get(index).exposure().proxy().groups();
         return enforces(networking, index)
+                && (groups.isEmpty() || own.stream().anyMatch(groups::contains))
                 && (!traefik
                         || (networking.ports().get(index).isServed()
                                 && (servicePort(networking, index) != 0

@@ -303,7 +303,7 @@ public final class Discovery {
                         .map(held -> held.addQueue(CatalogJson.write(held.entry(), reader, turn.caller())));
         return Answer.json(
                 200,
-                page(turn, series, known, writer)
+                page(turn, series, known, reader, writer)
                         .put("registered", registered)
                         .put("needsDescription", registered && !proxies.described(proxy)));
     }
@@ -321,7 +321,11 @@ public final class Discovery {
     }
 
     private ObjectNode page(
-            Turn turn, String series, long known, Function<Revisions.Key, Optional<ObjectNode>> writer) {
+            Turn turn,
+            String series,
+            long known,
+            CatalogReader reader,
+            Function<Revisions.Key, Optional<ObjectNode>> writer) {
         var json = JsonText.object();
         var services = json.putArray("services");
         long reached = revisions.latest();
@@ -329,7 +333,11 @@ public final class Discovery {
         for (var change : revisions.after(known).entrySet()) {
             var service = writer.apply(change.getValue());
             service.ifPresent(services::add);
-            entries += service.isPresent() ? 1 + instanceCount(change.getValue(), turn.caller()) : 0;
+            boolean hasInstances = service.filter(
+                            entry -> reader.tasks() || !entry.path("ports").isEmpty() || entry.has("udpPorts"))
+                    .isPresent();
+            entries += service.isPresent() ? 1 : 0;
+            entries += hasInstances ? instanceCount(change.getValue(), turn.caller()) : 0;
             if (entries >= PAGE_ENTRIES) {
                 reached = change.getKey();
                 break;

@@ -6,6 +6,7 @@ import io.moorage.service.discovery.CatalogEntry.Backend;
 import io.moorage.service.engine.HostRoutes.Route;
 import io.moorage.service.model.Exposure;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Writes the ports of a catalog entry: the one description of the routes that all proxies read. Defaults are left out. */
 record PortJson(CatalogEntry entry, CatalogReader reader, Requester caller) {
@@ -18,8 +19,11 @@ record PortJson(CatalogEntry entry, CatalogReader reader, Requester caller) {
                     .forEach(json.putArray("grantedHosts")::add);
         }
         json.putArray("ports");
-        var backends = entry.backends().get();
-        entry.ports().filter(index -> reader.gets(entry, index, caller)).forEach(index -> {
+        int[] ports =
+                entry.ports().filter(index -> reader.gets(entry, index, caller)).toArray();
+        CatalogEntry.Backends backends =
+                ports.length == 0 ? index -> List.of() : entry.backends().get();
+        IntStream.of(ports).forEach(index -> {
             var port = entry.networking().ports().get(index);
             var written = json.withArrayProperty(port.isServed() ? "ports" : "udpPorts")
                     .addObject()

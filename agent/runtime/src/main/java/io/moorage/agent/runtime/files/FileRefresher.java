@@ -131,8 +131,14 @@ public final class FileRefresher {
         return due;
     }
 
+    private synchronized Set<String> servicesOf(ContainerId id) {
+        return Optional.ofNullable(rendered.get(id))
+                .map(RenderedAddresses::services)
+                .orElse(Set.of());
+    }
+
     private void refresh(Task task) {
-        var services = addresses.services().orElse(Map.of());
+        var services = addresses.excerpt(servicesOf(task.id)).flatMap(AddressBook::services);
         var outcome = task.templates.refresh();
         synchronized (this) {
             if (!task.equals(tasks.get(task.id))) {
@@ -140,8 +146,9 @@ public final class FileRefresher {
             }
             if (outcome.retry()) {
                 invalid.add(task);
-            } else {
-                Optional.ofNullable(rendered.get(task.id)).ifPresent(one -> one.update(services, System.nanoTime()));
+            } else if (services.isPresent()) {
+                Optional.ofNullable(rendered.get(task.id))
+                        .ifPresent(one -> one.update(services.get(), System.nanoTime()));
             }
         }
         if (!outcome.problems().isEmpty() && !outcome.problems().equals(task.problems)) {

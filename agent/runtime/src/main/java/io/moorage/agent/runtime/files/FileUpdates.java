@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
@@ -51,22 +52,38 @@ public final class FileUpdates {
         }
     }
 
-    /** Waits until the agent has addresses, and returns the services that a container may see. */
+    /**
+     * Waits until the agent has all addresses for a container's files, and returns the services that the container may see. The
+     * agent follows them until {@link #release}. While it has only a sample of one, the earlier addresses are returned.
+     */
     public Function<String, Optional<ServiceAddresses>> awaitServices(ContainerConfig container)
             throws InterruptedException {
         ready.await();
         var role = engine.join().roles().apply(container.containerId());
         boolean names = !"false".equals(container.environment().get(NameService.VARIABLE));
-        return name ->
-                role.flatMap(reader -> names ? addresses.findForTemplate(name, reader) : addresses.find(name, reader));
+        var ids = idsOf(container);
+        var known = new AtomicReference<>(addresses.awaitExcerpt(container.containerId(), ids));
+        return name -> {
+            var book = known.updateAndGet(earlier -> addresses.excerpt(ids).orElse(earlier));
+            return role.flatMap(reader -> names ? book.findForTemplate(name, reader) : book.find(name, reader));
+        };
     }
 
-    /** Returns the IDs of the services that these names in a container's files can mean. Waits until the agent is connected. */
-    public Set<String> idsOf(ContainerId container, Set<String> names) {
+    /** Stops updating the files of a container, and following their services. */
+    public void release(ContainerId id) {
+        refresher.unwatch(id);
+        addresses.need(id, Set.of());
+    }
+
+    /** Returns the IDs of the services that the names in a container's files can mean. Waits until the agent is connected. */
+    public Set<String> idsOf(ContainerConfig container) {
+        var names = container.task().configFiles().values().stream()
+                .flatMap(file -> file.services().stream())
+                .toList();
         var ids = new HashSet<>(names);
         engine.join()
                 .roles()
-                .apply(container)
+                .apply(container.containerId())
                 .flatMap(Environment::of)
                 .ifPresent(environment -> names.forEach(name -> ids.addAll(environment.copyNames(name))));
         return ids;

@@ -26,6 +26,10 @@ final class RenderedAddresses {
         this.services = services;
     }
 
+    Set<String> services() {
+        return services;
+    }
+
     /** Records that the files were rewritten with these services. */
     void update(Map<String, ServiceAddresses> all, long nowNanos) {
         var next = services.stream()

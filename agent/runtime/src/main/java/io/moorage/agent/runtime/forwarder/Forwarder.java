@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ final class Forwarder {
     private final List<RelayLoop> loops = new ArrayList<>();
     private final Consumer<String> log;
     private final ConnectionLedger ledger = new ConnectionLedger(System.nanoTime());
+    private final UsedAddresses used = new UsedAddresses();
     private volatile ForwardingTable table;
     private volatile CountDownLatch replaced = new CountDownLatch(1);
 
@@ -72,6 +74,10 @@ final class Forwarder {
         return ledger;
     }
 
+    UsedAddresses used() {
+        return used;
+    }
+
     /** Returns the instances with a request in progress, or with any connection through a queue, one on each line. */
     String busy() {
         return Stream.concat(
@@ -90,6 +96,7 @@ final class Forwarder {
                     virtual, (key, old) -> old != null && old.has(all, near) ? old : new Instances(all, near));
         });
         table = next;
+        used.tableChanged(next.partial());
         var waiting = replaced;
         replaced = new CountDownLatch(1);
         waiting.countDown();
@@ -157,9 +164,10 @@ final class Forwarder {
         var traffic = new Traffic();
         connections.add(traffic);
         int otherPort = route.equals(virtual) ? 0 : virtual.port();
-        var queue = table.queues().get(route);
         var loop = loops.get(ThreadLocalRandom.current().nextInt(loops.size()));
         try {
+            awaitInstances(caller, route);
+            var queue = table.queues().get(route);
             if (queue == null) {
                 loop.relay(client, instancesOf(route).connect(traffic, table.marked(), otherPort), traffic);
             } else {
@@ -171,8 +179,22 @@ final class Forwarder {
         } catch (IOException | InterruptedException e) {
             reject(client, virtual, String.valueOf(e.getMessage()));
         } finally {
+            used.closed(route.host(), System.nanoTime());
             connections.remove(traffic);
             limits.release(caller);
+        }
+    }
+
+    /** Reports the use of a route, and gives the agent a moment to get all instances if the table has only a few. */
+    private void awaitInstances(Caller caller, Endpoint route) throws IOException, InterruptedException {
+        long now = System.nanoTime();
+        var wait = used.use(route.host(), table.partial().contains(route.host()), now);
+        long until = now + wait.toNanos();
+        boolean waiting = !wait.isZero();
+        while (waiting) {
+            var latch = current(caller, route).replaced();
+            waiting = table.partial().contains(route.host())
+                    && latch.await(until - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
     }
 

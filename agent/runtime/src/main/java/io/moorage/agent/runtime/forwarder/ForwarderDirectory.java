@@ -36,6 +36,11 @@ public record ForwarderDirectory(Path path) {
         return path.resolve("counts.sock");
     }
 
+    /** The forwarder responds to a connection with the {@link UsedAddresses}, one on each line, when a report is due. */
+    Path usedSocket() {
+        return path.resolve("used.sock");
+    }
+
     Path pidFile() {
         return path.resolve("forwarder.pid");
     }

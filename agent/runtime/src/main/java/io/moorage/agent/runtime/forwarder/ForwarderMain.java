@@ -43,6 +43,8 @@ public final class ForwarderMain {
         serve(directory.busySocket(), forwarder::busy);
         var counts = listen(directory.countsSocket());
         Thread.ofPlatform().daemon().start(() -> report(counts, forwarder.ledger()));
+        var used = listen(directory.usedSocket());
+        Thread.ofPlatform().daemon().start(() -> report(used, forwarder.used()));
         serve(directory.socket(), () -> reload(forwarder));
         while (needed(forwarder.table())) {
             Thread.sleep(CHECK_INTERVAL);
@@ -72,6 +74,19 @@ public final class ForwarderMain {
                 agent.write(StandardCharsets.UTF_8.encode(ConnectionCount.format(counts)));
             } catch (IOException agentExited) {
                 ledger.restore(counts);
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    /** The final newline makes the write fail if the agent has exited, even without an address. */
+    private void report(ServerSocketChannel control, UsedAddresses used) {
+        while (control.isOpen()) {
+            try (var agent = control.accept()) {
+                agent.write(StandardCharsets.UTF_8.encode(String.join("\n", used.awaitReport()) + "\n"));
+            } catch (IOException agentExited) {
+                used.hurry();
             } catch (InterruptedException e) {
                 return;
             }

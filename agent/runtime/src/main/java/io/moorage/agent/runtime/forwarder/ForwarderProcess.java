@@ -17,8 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /** The agent's handle on its forwarder, which an earlier run may have started. Blocks; used by one thread. */
 public final class ForwarderProcess {
@@ -126,6 +128,27 @@ public final class ForwarderProcess {
         try (var socket = SocketChannel.open(UnixDomainSocketAddress.of(directory.countsSocket()))) {
             return ConnectionCount.parse(
                     new String(Channels.newInputStream(socket).readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Returns whether the running forwarder supports {@link #awaitUsed}. A socket older than its PID file is an earlier one's. */
+    public boolean reportsUse() {
+        try {
+            return Files.getLastModifiedTime(directory.usedSocket())
+                            .compareTo(Files.getLastModifiedTime(directory.pidFile()))
+                    >= 0;
+        } catch (IOException absent) {
+            return false;
+        }
+    }
+
+    /** Waits for the next report of the virtual addresses in use, likewise. */
+    public Set<String> awaitUsed() throws IOException {
+        try (var socket = SocketChannel.open(UnixDomainSocketAddress.of(directory.usedSocket()))) {
+            return new String(Channels.newInputStream(socket).readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isEmpty())
+                    .collect(Collectors.toSet());
         }
     }
 

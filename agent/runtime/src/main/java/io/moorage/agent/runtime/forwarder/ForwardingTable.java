@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param marked whether connections to instances are marked for the firewall
  * @param queues the routes whose connections are counted, and wait while there is no instance
  * @param near the hosts whose instances a route tries first
+ * @param partial the virtual addresses whose routes have only a few of the instances, until the agent learns of their use
  */
 public record ForwardingTable(
         String listen,
@@ -32,7 +33,8 @@ public record ForwardingTable(
         Set<Grant> grants,
         boolean marked,
         Map<Endpoint, Queue> queues,
-        Map<Endpoint, Set<String>> near) {
+        Map<Endpoint, Set<String>> near,
+        Set<String> partial) {
     private static final String HEADER = "moorage-forwarding-table 1";
 
     /** A forwarder that cannot mark connections rejects this version, and is therefore replaced. */
@@ -100,6 +102,7 @@ public record ForwardingTable(
         views = Map.copyOf(views);
         grants = Set.copyOf(grants);
         near = Collections.unmodifiableMap(new HashMap<>(near));
+        partial = Collections.unmodifiableSet(new HashSet<>(partial));
     }
 
     public ForwardingTable(
@@ -110,7 +113,7 @@ public record ForwardingTable(
             Set<Grant> grants,
             boolean marked,
             Map<Endpoint, Queue> queues) {
-        this(listen, agentPid, routes, views, grants, marked, queues, Map.of());
+        this(listen, agentPid, routes, views, grants, marked, queues, Map.of(), Set.of());
     }
 
     public ForwardingTable(
@@ -173,6 +176,9 @@ public record ForwardingTable(
         queues.forEach((virtual, queue) ->
                 lines.add(line("queue " + virtual, List.of(queue.service(), queue.waitSeconds(), queue.lengthMax()))));
         near.forEach((virtual, hosts) -> lines.add(line("near " + virtual, hosts)));
+        if (!partial.isEmpty()) {
+            lines.add(line("partial", partial));
+        }
         views.forEach((role, addresses) -> lines.add(line("view " + role, addresses)));
         for (var grant : grants) {
             lines.add(
@@ -210,6 +216,7 @@ public record ForwardingTable(
         var grants = new HashSet<Grant>();
         var queues = new HashMap<Endpoint, Queue>();
         var near = new HashMap<Endpoint, Set<String>>();
+        var partial = new HashSet<String>();
         for (var line : text.split("\n", -1)) {
             var words = List.of(line.split(" ", line.startsWith("network ") ? 4 : -1));
             try {
@@ -227,6 +234,7 @@ public record ForwardingTable(
                                 new Queue(
                                         words.get(2), Integer.parseInt(words.get(3)), Integer.parseInt(words.get(4))));
                     case "near" -> near.put(Endpoint.parse(words.get(1)), Set.copyOf(words.subList(2, words.size())));
+                    case "partial" -> partial.addAll(words.subList(1, words.size()));
                     case "view" -> views.put(words.get(1), Set.copyOf(words.subList(2, words.size())));
                     case "user" -> grants.add(new Grant(new User(Integer.parseInt(words.get(2))), words.get(1)));
                     case "network" ->
@@ -237,6 +245,6 @@ public record ForwardingTable(
                 throw new IOException("the forwarding table has a damaged line: " + line, e);
             }
         }
-        return new ForwardingTable(listen, agentPid, routes, views, grants, marked, queues, near);
+        return new ForwardingTable(listen, agentPid, routes, views, grants, marked, queues, near, partial);
     }
 }

@@ -57,6 +57,7 @@ public final class NameService implements TaskNames.Source {
     private final NameState state;
     private final ForwarderControl forwarder;
     private final ConnectionReporter connections;
+    private final UsageFollower usage;
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("service-names").factory(), new ThreadPoolExecutor.DiscardPolicy());
@@ -74,6 +75,7 @@ public final class NameService implements TaskNames.Source {
         this.state = new NameState(directory, TaskNames.HOSTS, book);
         this.forwarder = new ForwarderControl(new ForwarderProcess(directory), this::forwarderProblem);
         this.connections = new ConnectionReporter(new ForwarderProcess(directory));
+        this.usage = new UsageFollower(new ForwarderProcess(directory), state, book);
         book.enableNames();
         book.listen(changed -> requestUpdate());
     }
@@ -148,6 +150,7 @@ public final class NameService implements TaskNames.Source {
 
     private void applyTable(boolean anyTasks) throws IOException {
         forwarder.apply(state.table(), anyTasks);
+        usage.update(forwarder.running());
         if (forwarder.hasQueues()) {
             connections.start();
         }
@@ -324,6 +327,7 @@ public final class NameService implements TaskNames.Source {
             });
             thread.shutdown();
             connections.stop();
+            usage.stop();
         }
     }
 }

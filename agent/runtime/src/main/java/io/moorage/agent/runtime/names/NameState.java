@@ -45,7 +45,7 @@ final class NameState {
     /** The version of the original that each shared hosts file begins with. */
     private final Map<Path, Object> copied = new HashMap<>();
 
-    private ServiceViews views = new ServiceViews(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+    private ServiceViews views = new ServiceViews(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
     private Optional<Map<String, ServiceAddresses>> viewed = Optional.empty();
     private boolean withdrawn;
 
@@ -149,6 +149,8 @@ final class NameState {
         if (book.services().isEmpty()) {
             return Optional.empty();
         }
+        // Read first: a waiting connection must not be released before the routes have all instances.
+        var partial = book.partial();
         if (!book.services().equals(viewed) || !views.addresses().keySet().equals(roles())) {
             computeViews();
         }
@@ -170,7 +172,16 @@ final class NameState {
                 grants.collect(Collectors.toSet()),
                 book.protectedPorts(),
                 views.queues(),
-                views.near()));
+                views.near(),
+                views.services().entrySet().stream()
+                        .filter(service -> partial.contains(service.getValue()))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet())));
+    }
+
+    /** Returns the ID of the service at each virtual address of the last table. */
+    synchronized Map<String, String> servicesByAddress() {
+        return views.services();
     }
 
     /** Brings all hosts files up to date, and deletes those that no task uses. */

@@ -28,13 +28,15 @@ import java.util.stream.Stream;
  * @param allowed the views of the {@link ForwardingTable}
  * @param queues the routes whose connections may wait
  * @param near the hosts that routes prefer, because they are in this agent's region
+ * @param services the ID of the service at each virtual address
  */
 record ServiceViews(
         Map<Role, SortedMap<String, String>> addresses,
         Map<Endpoint, List<Endpoint>> routes,
         Map<String, Set<String>> allowed,
         Map<Endpoint, ForwardingTable.Queue> queues,
-        Map<Endpoint, Set<String>> near) {
+        Map<Endpoint, Set<String>> near,
+        Map<String, String> services) {
     /** Together with the virtual addresses, these must fit the forwarder's BPF map. */
     static final int STABLE_PORTS_MAX = 65_536;
 
@@ -58,10 +60,12 @@ record ServiceViews(
         var routes = new HashMap<Endpoint, List<Endpoint>>();
         var queues = new HashMap<Endpoint, ForwardingTable.Queue>();
         var near = new HashMap<Endpoint, Set<String>>();
+        var services = new HashMap<String, String>();
         var assigned = virtual.assign(visible.keySet());
         visible.forEach((name, service) -> {
             var address = assigned.get(name);
             if (address != null) {
+                services.put(address, service.name());
                 addresses.forEach((role, view) -> {
                     var names = hostNames(service, role, all);
                     if (!names.isEmpty()) {
@@ -87,7 +91,7 @@ record ServiceViews(
                 }
             }
         });
-        return new ServiceViews(addresses, routes, allowed, queues, near);
+        return new ServiceViews(addresses, routes, allowed, queues, near, services);
     }
 
     /** Returns the host names by which a role knows a service. An environment knows its copies by the originals' names too. */

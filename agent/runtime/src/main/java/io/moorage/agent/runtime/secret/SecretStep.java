@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The step that provides a task's secrets and configuration files, and keeps the files up to date while the task runs. */
@@ -145,10 +144,7 @@ final class SecretStep implements LaunchStep {
     }
 
     private void watch(ContainerConfig config) {
-        var names = config.task().configFiles().values().stream()
-                .flatMap(file -> file.services().stream())
-                .collect(Collectors.toSet());
-        var services = updates.idsOf(config.containerId(), names);
+        var services = updates.idsOf(config);
         updatable.computeIfPresent(config.containerId(), (id, running) -> {
             updates.refresher().started(id, services);
             return running;
@@ -163,7 +159,7 @@ final class SecretStep implements LaunchStep {
             }
             var store = new ContainerFiles(config, filesOf(config), updates);
             var templates = store.templates(updates.awaitServices(config));
-            updatable.computeIfPresent(config.containerId(), (id, running) -> {
+            var watched = updatable.computeIfPresent(config.containerId(), (id, running) -> {
                 updates.refresher().watch(id, templates);
                 poller.watch(config, values -> {
                     store.followed().receive(values);
@@ -171,6 +167,9 @@ final class SecretStep implements LaunchStep {
                 });
                 return running;
             });
+            if (watched == null) {
+                updates.release(config.containerId());
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -187,7 +186,7 @@ final class SecretStep implements LaunchStep {
     private void unwatch(ContainerId id) {
         updatable.remove(id);
         poller.unwatch(id);
-        updates.refresher().unwatch(id);
+        updates.release(id);
     }
 
     @Override

@@ -329,6 +329,48 @@ class ForwarderTest {
         assertThatThrownBy(() -> readAll(client)).hasMessageContaining("reset");
     }
 
+    @Test
+    void shouldReportAPartialRouteAndServeItsSampleIfNoMoreInstancesArrive() throws Exception {
+        var service = new Endpoint("127.200.0.7", 80);
+        servePartial(service, "red", greeting("sample"));
+
+        assertThat(readAll(connect(service))).isEqualTo("sample");
+
+        assertThat(forwarder.reportsUse()).isTrue();
+        assertThat(forwarder.awaitUsed()).contains(service.host());
+    }
+
+    @Test
+    void shouldNeitherServeNorReportAPartialRouteForAnotherRole() throws Exception {
+        var hidden = new Endpoint("127.200.0.8", 80);
+        var visible = new Endpoint("127.200.0.9", 80);
+        servePartial(hidden, "blue", greeting("secret"));
+
+        assertThatThrownBy(() -> readAll(connect(hidden))).hasMessageContaining("reset");
+
+        serve(visible, Set.of(new Grant(new User(0), "red")), greeting("a"));
+        assertThat(readAll(connect(visible))).isEqualTo("a");
+        assertThat(forwarder.awaitUsed()).contains(visible.host()).doesNotContain(hidden.host());
+    }
+
+    private static void servePartial(Endpoint service, String role, Endpoint sample) throws Exception {
+        var table = new ForwardingTable(
+                "127.200.0.0",
+                ProcessHandle.current().pid(),
+                Map.of(service, List.of(sample)),
+                Map.of("red", Set.of(service.host())),
+                Set.of(new Grant(new User(0), role)),
+                false,
+                Map.of(),
+                Map.of(),
+                Set.of(service.host()));
+        assertThat(ForwardingTable.parse(table.format())).isEqualTo(table);
+        inside(() -> {
+            forwarder.serve(table);
+            return true;
+        });
+    }
+
     private static ConnectionCount awaitCount(Queue queue, Predicate<ConnectionCount> wanted) throws IOException {
         while (true) {
             for (var count : forwarder.awaitCounts()) {

@@ -58,7 +58,15 @@ class NearInstancesTest {
     void shouldKeepNearHostsInTheTableFile() throws IOException {
         var route = new Endpoint("127.200.0.1", 80);
         var table = new ForwardingTable(
-                "127.200.0.0", 7, Map.of(route, List.of()), Map.of(), Set.of(), false, Map.of(), Map.of(route, NEAR));
+                "127.200.0.0",
+                7,
+                Map.of(route, List.of()),
+                Map.of(),
+                Set.of(),
+                false,
+                Map.of(),
+                Map.of(route, NEAR),
+                Set.of());
 
         assertThat(ForwardingTable.parse(table.format())).isEqualTo(table);
     }

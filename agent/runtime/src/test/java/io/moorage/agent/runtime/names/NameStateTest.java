@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.forwarder.ForwarderDirectory;
+import io.moorage.agent.runtime.forwarder.ForwarderProcess;
 import io.moorage.agent.runtime.forwarder.ForwardingTable;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Network;
 import io.moorage.api.ContainerId;
@@ -208,6 +209,34 @@ class NameStateTest {
         book.replace(List.of(new ServiceAddresses("/red/db", RED, List.of(), List.of(port))));
 
         assertThat(state.table().orElseThrow().near().values()).containsExactly(Set.of("node"));
+    }
+
+    @Test
+    void shouldNameAServiceOfWhichItHasOnlyASampleAndMarkItsAddress() throws IOException {
+        var db = List.of(service("/red/db", RED));
+        book.update(db, List.of(), Set.of("/red/db"));
+        state.refreshHostsFiles();
+
+        assertThat(names()).contains("db.red.moorage");
+        assertThat(state.table().orElseThrow().partial())
+                .map(state.servicesByAddress()::get)
+                .containsExactly("/red/db");
+
+        book.update(db, List.of(), Set.of());
+        assertThat(state.table().orElseThrow().partial()).isEmpty();
+    }
+
+    @Test
+    void shouldNeedAllVisibleServicesForAForwarderThatReportsNoUse() throws IOException {
+        var needs = new ArrayList<Set<String>>();
+        book.sendNeedsTo(needs::add);
+        var usage = new UsageFollower(new ForwarderProcess(ForwarderDirectory.of(directory)), state, book);
+        state.table();
+
+        usage.update(true);
+        usage.update(false);
+
+        assertThat(needs).containsExactly(Set.of(), Set.of("/red/db", "/blue/api"), Set.of());
     }
 
     private NameState state(AddressBook source) {

@@ -22,10 +22,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,11 +41,12 @@ class SecretStepTest {
 
     private final AddressBook book = new AddressBook();
     private final BlockingQueue<ContainerEvent> events = new LinkedBlockingQueue<>();
+    private final FileUpdates updates = new FileUpdates(book);
+    private ContainerConfig config;
     private Containerizer runtime;
 
     @BeforeEach
     void launchWithoutAddresses() throws InterruptedException {
-        var updates = new FileUpdates(book);
         updates.connect(id -> Optional.of(new Role("shop")), (id, paths) -> true);
         runtime = LaunchPipeline.of(new FakeRuntime(), new TaskSecrets(home, HostUsers.agentAlone(), updates).step());
         runtime.recover(List.of(), events::add);
@@ -51,8 +54,9 @@ class SecretStepTest {
         var task = TaskInfo.builder(new TaskId("t"), new AgentId("a"))
                 .configFiles(new TreeMap<>(Map.of("f", file)))
                 .build();
-        runtime.launch(new ContainerConfig(
-                ID, new FrameworkId("f"), task, home.resolve("c").toString(), new TreeMap<>(), "token"));
+        config = new ContainerConfig(
+                ID, new FrameworkId("f"), task, home.resolve("c").toString(), new TreeMap<>(), "token");
+        runtime.launch(config);
 
         assertThat(events.poll(1, TimeUnit.MINUTES))
                 .isEqualTo(new ContainerEvent.Progress(
@@ -78,6 +82,55 @@ class SecretStepTest {
 
         assertThat(outcome()).isInstanceOf(ContainerEvent.Started.class);
         assertThat(home.resolve("c/f")).hasContent("h");
+    }
+
+    @Test
+    void shouldNeverWriteASampleIntoAFile() throws InterruptedException {
+        var needs = new LinkedBlockingQueue<Set<String>>();
+        book.sendNeedsTo(needs::add);
+        assertThat(needs.take()).isEmpty();
+        book.update(List.of(db("a")), List.of(), Set.of("/db"));
+        assertThat(needs.poll(1, TimeUnit.MINUTES)).containsExactly("/db");
+
+        book.update(List.of(db("a", "b")), List.of(), Set.of());
+
+        assertThat(outcome()).isInstanceOf(ContainerEvent.Started.class);
+        assertThat(home.resolve("c/f")).hasContent("ab");
+    }
+
+    @Test
+    void shouldKeepTheLastAddressesOfAFileWhileThereIsOnlyASample() throws InterruptedException {
+        book.replace(List.of(db("a", "b")));
+        assertThat(outcome()).isInstanceOf(ContainerEvent.Started.class);
+        var services = updates.awaitServices(config);
+
+        book.update(List.of(db("c")), List.of(), Set.of("/db"));
+        assertThat(services.apply("/db")).contains(db("a", "b"));
+
+        book.update(List.of(db("c", "d")), List.of(), Set.of());
+        assertThat(services.apply("/db")).contains(db("c", "d"));
+    }
+
+    @Test
+    void shouldStopFollowingForATaskThatIsKilledWhileItWaits() throws InterruptedException {
+        var needs = new LinkedBlockingQueue<Set<String>>();
+        book.sendNeedsTo(needs::add);
+        assertThat(needs.take()).isEmpty();
+        book.update(List.of(db("a")), List.of(), Set.of("/db"));
+        assertThat(needs.poll(1, TimeUnit.MINUTES)).containsExactly("/db");
+
+        runtime.signal(ID, 15);
+
+        assertThat(outcome()).isInstanceOf(ContainerEvent.Exited.class);
+        assertThat(needs.poll(1, TimeUnit.MINUTES)).isEmpty();
+    }
+
+    private static ServiceAddresses db(String... hosts) {
+        var addresses = Stream.of(hosts)
+                .map(host -> new ServiceAddresses.Address(host, 1))
+                .toList();
+        var port = new ServiceAddresses.Port("", List.of(), addresses);
+        return new ServiceAddresses("/db", new Role("shop"), List.of(), List.of(port));
     }
 
     @Test

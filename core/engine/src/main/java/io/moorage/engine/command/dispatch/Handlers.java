@@ -223,6 +223,7 @@ public final class Handlers {
             case Command.AgentReportedVolumes c -> volumes.reported(view, c, now);
             case Command.ChangeVolume c -> answer(parts, c.ticket(), volumes.handle(view, c.change(), now));
             case Command.AgentCountedConnections c -> parts.accept(addresses.counted(view, c));
+            case Command.AgentFollowedServices c -> addresses.requested(c);
             case Command.AgentReportedMesh c -> parts.accept(mesh.reported(view, c));
             case Command.AgentCheckedIn c -> accept(parts, new AgentCheckedInHandler().handle(view, c, now));
             case Command.AgentMeasuredDisk c -> accept(parts, new AgentMeasuredDiskHandler().handle(view, c, now));
