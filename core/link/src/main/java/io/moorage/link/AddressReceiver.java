@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 public final class AddressReceiver {
     /** The consumer of services. The first call has all of them, even if there are none. */
     public interface Listener {
-        /** @param partial the names of the changed services that are samples */
+        /** Takes a change. {@code partial} names the changed services that are samples. */
         void update(Collection<ServiceAddresses> changed, Collection<String> removed, Set<String> partial);
     }
 
@@ -65,7 +65,7 @@ public final class AddressReceiver {
                         .toList());
     }
 
-    /** @param link sends a request on the link of this message, and on no later one */
+    /** Applies a message. {@code link} must send a request on the link of this message, and on no later one. */
     public void receive(ToAgent.Addresses message, Consumer<ToMaster> link) {
         if (message.first()) {
             unconfirmed.addAll(services.keySet());

@@ -80,7 +80,13 @@ public final class ServiceSample {
     private static List<Address> choose(List<Address> all, Set<Address> kept) {
         var candidates = new ArrayList<>(all.stream().filter(kept::contains).toList());
         if (candidates.stream().map(Address::host).distinct().count() < SIZE) {
-            all.stream().filter(one -> !kept.contains(one)).sorted(SCATTERED).forEach(candidates::add);
+            // A host that has just lost an instance may be about to lose the others.
+            var earlier = kept.stream().map(Address::host).collect(Collectors.toSet());
+            all.stream()
+                    .filter(one -> !kept.contains(one))
+                    .sorted(Comparator.comparing((Address one) -> earlier.contains(one.host()))
+                            .thenComparing(SCATTERED))
+                    .forEach(candidates::add);
         }
         var hosts = new HashSet<String>();
         var chosen = new LinkedHashSet<Address>();
