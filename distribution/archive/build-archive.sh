@@ -38,6 +38,8 @@ cp "$root"/distribution/python/src/moorage/{*.py,py.typed} "$target/content/$nam
 cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root/SECURITY.md" "$root/examples" "$root/docs" \
   "$root/distribution/launcher/scripts/libexec" "$built/moor.jar" "$built/lib" "$built/bench" "$built/plugins" "$built/maven" \
   "$target/content/$name"
+# The launcher names the client cache after this, because two builds of one commit have files of the same name and time.
+(export LC_ALL=C && cat "$built"/lib/*.jar) | cksum >"$target/content/$name/libexec/jars.sum"
 cp -R "$runtime" "$target/content/$name/runtime"
 "$here/fetch-restic.sh" "$target/content/$name"
 "$here/fetch-uv.sh" "$target/content/$name"

@@ -24,7 +24,7 @@ create_caches() {
 # every host that has clients.
 create_client_cache() {
   local name="the cache for client commands" java=(nice -n 19 "$java_home/bin/java")
-  local client_cache client_class_path flags=() record create
+  local client_cache client_jars client_class_path changed flags=() record create
   find_client_cache
   begin_work "$name" "$client_cache" making-client || return 0
   delete_old_caches "${client_cache%/*}" client
@@ -40,6 +40,8 @@ create_client_cache() {
   # This cache has no checksum, so a power failure must not leave a part of it.
   sync "$work/cache" 2>/dev/null || true
   mv -f "$work/cache" "$client_cache"
+  # Files with a time in the future would otherwise make every command discard the cache.
+  if find_change_since_client_cache; then touch -r "$changed" "$client_cache"; fi
   say "moor: created $client_cache."
 }
 

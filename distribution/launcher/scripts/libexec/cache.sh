@@ -33,7 +33,7 @@ add_class_archive_flags() {
   archive=cli-$java_version${root//[!a-zA-Z0-9]/-}
   archive=$cache_directory/${archive:0:120}.jsa
   # A full disk leaves an empty file, which the JVM would not replace.
-  [ -s "$archive" ] || rm -f "$archive"
+  [ -s "$archive" ] || [ ! -e "$archive" ] || rm -f "$archive"
   flags+=(-XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=$archive")
   flags+=(-Xlog:disable -XX:+UnlockDiagnosticVMOptions -XX:-PrintWarnings)
 }

@@ -12,6 +12,9 @@ CLIENT_JARS='moorage-cli moorage-cli-client moorage-cli-cluster moorage-cli-migr
   jackson-datatype-jdk8-2 jackson-datatype-jsr310-2 jspecify pcollections pf4j picocli snakeyaml-engine
   commons-compress commons-io commons-lang3 conscrypt-openjdk-uber'
 
+# Keeps the name of a cache below the 255 bytes of a file name.
+CACHE_ID_MAX=160
+
 is_client_command() {
   local name
   # ZooKeeper's client needs the other jars, and an @FILE may hold its address.
@@ -25,11 +28,16 @@ is_client_command() {
 # Replaces this process with the command if the client cache exists. Otherwise it appends to the caller's array flags
 # the properties with which the command creates the cache in the background (see the class ClientCache).
 try_client_cache() {
-  local client_cache client_class_path option=SharedArchiveFile
-  find_client_cache
+  local client_cache client_jars client_class_path changed option=SharedArchiveFile
+  # Bash repeats its warning about a missing locale when it returns to it.
+  find_client_cache 2>/dev/null
   [ -n "$client_cache" ] || return 0
   flags+=("-Dmoorage.cache.maker=$root/moor" "-Dmoorage.cache.client=$client_cache")
   [ -s "$client_cache" ] || return 0
+  if find_change_since_client_cache; then
+    rm -f "$client_cache" 2>/dev/null || true
+    return 0
+  fi
   add_client_flags "$1"
   add_portable_cache_flags
   [ "$java_version" -lt "$AOT_CACHE_FROM" ] || option=AOTCache
@@ -53,21 +61,35 @@ add_client_flags() {
   [ "$java_version" -lt 24 ] || flags+=(--enable-native-access=ALL-UNNAMED)
 }
 
-# Sets client_cache and client_class_path; both are empty if there can be no cache. The file's name depends on the jars and
-# the JDK, because JDK 25 would run a cache's classes even after their jar has changed.
+# Sets client_cache, client_jars and client_class_path; all are empty if there can be no cache. JDK 25 would run a cache's
+# classes even after their jar has changed. So the file's name identifies the JDK and the build: a checkout has a directory
+# for each build, and an archive has the checksum of its jars.
 find_client_cache() {
-  local name jar jars=() cache_directory checksum
-  client_cache='' client_class_path=''
+  # The name must not depend on the locale, which differs in the process that creates the cache.
+  local LC_ALL=C name jar cache_directory checksum='' id
+  client_cache='' client_class_path='' client_jars=()
   find_cache_directory
   [ -n "$cache_directory" ] || return 0
   for name in $CLIENT_JARS; do
     for jar in "$app/lib/$name"[-.][0-9]*.jar; do
       [ -f "$jar" ] || continue
-      jars+=("$jar")
+      client_jars+=("$jar")
       client_class_path+=${client_class_path:+:}$jar
     done
   done
-  # shellcheck disable=SC2012 # the listing is not parsed
-  checksum=$(LC_ALL=C TZ=UTC0 ls -lnL "$java_home/release" "$app/moor.jar" ${jars[@]+"${jars[@]}"} 2>/dev/null | cksum) || return 0
-  client_cache=$cache_directory/client-$java_version-${checksum%% *}
+  [ ! -f "$libexec/jars.sum" ] || read -r checksum _ <"$libexec/jars.sum"
+  id=${java_home#"$app"}$app$checksum
+  [ "${#id}" -le "$CACHE_ID_MAX" ] || id=${id: -$CACHE_ID_MAX}
+  id=$java_release-$id
+  client_cache=$cache_directory/client-${id//[!a-zA-Z0-9]/-}
+}
+
+# Sets changed to the newest of the JDK and the jars, if it is newer than the client cache. Returns 1 if none is.
+find_change_since_client_cache() {
+  local file
+  changed=$client_cache
+  for file in "$java_home/lib" "$app/lib" ${client_jars[@]+"${client_jars[@]}"}; do
+    [[ ! $file -nt $changed ]] || changed=$file
+  done
+  [ "$changed" != "$client_cache" ]
 }

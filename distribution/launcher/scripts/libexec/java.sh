@@ -49,8 +49,9 @@ find_java_candidates() {
     directory=${rest%%:*} rest=${rest#*:}
     [[ -f $directory/java && -x $directory/java ]] || continue
     # Comparing files saves starting readlink.
-    for candidate in "${usual[@]}"; do
-      if [ ! -L "$candidate" ] && [ "$directory/java" -ef "$candidate/bin/java" ]; then on_path=$candidate/bin/java; fi
+    if [[ $directory == /*/bin && ! -L $directory/java && -f ${directory%/*}/release ]]; then on_path=$directory/java; fi
+    for candidate in "${JAVA_HOME:-}" "${usual[@]}"; do
+      if [ -n "$candidate" ] && [ ! -L "$candidate" ] && [ "$directory/java" -ef "$candidate/bin/java" ]; then on_path=$candidate/bin/java; fi
     done
     [ -n "$on_path" ] || on_path=$(readlink -f "$directory/java" 2>/dev/null || echo "$directory/java")
     break
@@ -63,10 +64,11 @@ is_good_java() {
   [ "$java_version" -ge "$JDK_MIN" ] && { [ "$2" = jre ] || [ -x "$1/bin/javac" ]; }
 }
 
-# Sets java_version to the feature version of the Java in directory $1, or to 0. Reading the release file saves starting a JVM.
+# Sets java_version to the feature version of the Java in directory $1, or to 0, and java_release to its full version.
+# Reading the release file saves starting a JVM.
 java_version_of() {
   local line version=
-  java_version=0
+  java_version=0 java_release=
   [ -x "$1/bin/java" ] || return 0
   if [ -r "$1/release" ]; then
     while IFS= read -r line; do
@@ -76,6 +78,7 @@ java_version_of() {
     version=$("$1/bin/java" -version 2>&1 | sed -n 's/.* version //p') || true
   fi
   version=${version//\"/}
+  java_release=$version
   version=${version#1.}
   version=${version%%[!0-9]*}
   java_version=${version:-0}

@@ -45,7 +45,7 @@ cli      22   -XX:UserThreadWaitAttemptsAtExit=0
 
 # Appends the flags of command $1 to the caller's array flags.
 add_jvm_flags() {
-  local command=$1 kind=cli group=all size=all selector from rest flag
+  local command=$1 kind=cli group=all size=all
   case $command in ingress) command=proxy ;; rehearse) command=bench group=rehearse ;; esac
   case $command in up | agent | master | proxy | bench) kind=$command ;; esac
   case $command in up | agent | master | proxy) group=server ;; esac
@@ -53,12 +53,16 @@ add_jvm_flags() {
     # nproc would print these limits of OpenMP instead.
     case $(OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc 2>/dev/null) in 1 | 2) size=small ;; esac
   fi
-  while read -r selector from rest; do
-    case $selector in all | "$group" | "$kind" | "$size") ;; *) continue ;; esac
-    if [ "$java_version" -ge "$from" ]; then
-      for flag in $rest; do flags+=("$flag"); done
-    fi
-  done <<<"$JVM_FLAG_TABLE"
+  local IFS=$'\n' rows row
+  # shellcheck disable=SC2206 # a here-string would need a pipe or a temporary file
+  rows=($JVM_FLAG_TABLE)
+  IFS=' '
+  for row in "${rows[@]}"; do
+    case ${row%% *} in all | "$group" | "$kind" | "$size") ;; *) continue ;; esac
+    # shellcheck disable=SC2086 # the columns
+    set -- $row
+    [ "$java_version" -lt "$2" ] || flags+=("${@:3}")
+  done
   # JNA would run ldconfig for this list, which plugins need to load a library by its short name.
   [ "$group" != server ] ||
     flags+=("-Djna.platform.library.path=/usr/lib/$HOSTTYPE-linux-gnu:/lib/$HOSTTYPE-linux-gnu:/usr/lib64:/lib64:/usr/lib:/lib:/usr/local/lib")

@@ -37,7 +37,33 @@ run_cli() {
 # Completes the caller's array flags, and sets the JVM's locale. MOOR_JAVA_OPTS comes last, so that it overrides the launcher's flags.
 add_final_flags() {
   local flag
-  use_utf8_locale
+  choose_locale_in_shell 2>/dev/null || use_utf8_locale
   flags+=("-Dmoorage.home=$app")
   for flag in ${MOOR_JAVA_OPTS:-}; do flags+=("$flag"); done
+}
+
+# Does the work of use_utf8_locale without a process. Returns 1 if a locale has another encoding, or C.UTF-8 is missing.
+choose_locale_in_shell() {
+  local value type=${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} usable=yes
+  local values=("${LANG:-}" "${LC_CTYPE:-}" "${LC_COLLATE:-}" "${LC_MESSAGES:-}" "${LC_MONETARY:-}" "${LC_NUMERIC:-}" "${LC_TIME:-}"
+    "${LC_ADDRESS:-}" "${LC_IDENTIFICATION:-}" "${LC_MEASUREMENT:-}" "${LC_NAME:-}" "${LC_PAPER:-}" "${LC_TELEPHONE:-}")
+  [ -z "${LC_ALL:-}" ] || values=("$LC_ALL")
+  for value in "${values[@]}"; do
+    case $value in
+      '' | C | POSIX) ;;
+      *[uU][tT][fF]-8 | *[uU][tT][fF]8) is_utf8_locale "$value" || usable=no ;;
+      *) return 1 ;;
+    esac
+  done
+  case $type in C | POSIX) usable=no ;; esac
+  [ "$usable" = no ] || return 0
+  is_utf8_locale C.UTF-8 || return 1
+  export MOOR_CALLER_LC_ALL="${MOOR_CALLER_LC_ALL-${LC_ALL:-}}" LC_ALL=C.UTF-8
+}
+
+# Bash keeps its previous locale if $1 is not installed, and then counts the two bytes as two characters.
+is_utf8_locale() {
+  local LC_ALL=C character=$'\xc3\xa9'
+  LC_ALL=$1
+  [ "${#character}" = 1 ]
 }

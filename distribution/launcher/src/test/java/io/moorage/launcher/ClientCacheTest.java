@@ -1,5 +1,9 @@
 package io.moorage.launcher;
 
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import java.time.Instant;
+import java.nio.file.attribute.FileTime;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -77,6 +81,7 @@ class ClientCacheTest {
 
         // when
         moor.write("lib/moorage-cli-1.jar", "upgraded");
+        postdate(moor.root().resolve("lib/moorage-cli-1.jar"));
 
         // then
         assertThat(moor.run(NOTHING, "ps").output()).doesNotContain("AOTCache").contains("-Dmoorage.cache.client=");
@@ -133,22 +138,66 @@ class ClientCacheTest {
     }
 
     @Test
-    void shouldStartOnlyLsAndCksumBeforeAClientCommand() throws Exception {
+    void shouldNotUseTheCacheOfAnotherBuildWithTheSameFileTimes() throws Exception {
         // given
-        var moor = MoorFolder.checkout(folder);
-        moor.jdk("99.0.1");
+        var moor = MoorFolder.archive(folder).write("libexec/jars.sum", "1 100\n");
+        moor.bundledRuntime("25.0.3");
         moor.run(NOTHING, "cache", "client");
-        var path = Files.createDirectory(folder.resolve("path"));
-        for (var program : List.of("bash", "ls", "cksum")) {
-            var inUsr = Path.of("/usr/bin", program);
-            Files.createSymbolicLink(path.resolve(program), Files.exists(inUsr) ? inUsr : Path.of("/bin", program));
-        }
+        assertThat(moor.run(NOTHING, "ps").output()).contains("AOTCache");
 
         // when
-        var run = moor.run(Map.of("PATH", path.toString()), "ps");
+        moor.write("libexec/jars.sum", "2 100\n");
 
         // then
-        assertThat(run.errors()).isEmpty();
-        assertThat(run.output()).contains("-XX:AOTCache=");
+        assertThat(moor.run(NOTHING, "ps").output()).doesNotContain("AOTCache").contains("-Dmoorage.cache.client=");
+    }
+
+    @Test
+    void shouldKeepTheCacheOfJarsFromTheFuture() throws Exception {
+        // given
+        var moor = MoorFolder.archive(folder).write("lib/moorage-cli-1.jar", "");
+        moor.bundledRuntime("25.0.3");
+        postdate(moor.root().resolve("lib/moorage-cli-1.jar"));
+
+        // when
+        moor.run(NOTHING, "cache", "client");
+
+        // then
+        assertThat(moor.run(NOTHING, "ps").output()).contains("AOTCache");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldStartNoProcessOrSubshellBeforeAClientCommand() throws Exception {
+        // given
+        var checkout = MoorFolder.checkout(folder.resolve("checkout"));
+        var archive = MoorFolder.archive(folder.resolve("prefix/lib/moorage"));
+        archive.bundledRuntime("25.0.3");
+        var jdk = checkout.jdk("99.0.1");
+        checkout.run(NOTHING, "cache", "client");
+        archive.run(NOTHING, "cache", "client");
+        var link = Files.createSymbolicLink(
+                Files.createDirectory(folder.resolve("prefix/bin")).resolve("moor"),
+                Files.createSymbolicLink(folder.resolve("prefix/lib/moorage/current"), archive.root())
+                        .resolve("moor"));
+        // This field counts the page faults of the children that the process has waited for, and survives an exec.
+        var java = "#!/bin/sh\nread -r stat </proc/$$/stat\necho \"$*\"\nset -- ${stat##*) }\necho \"faults of children: $9\"\n";
+        Files.writeString(jdk.resolve("bin/java"), java);
+        archive.write("runtime/bin/java", java);
+
+        for (var locale : List.of("C", "C.UTF-8")) {
+            // when
+            var environment = Map.of("LC_ALL", locale, "PATH", jdk + "/bin:/usr/bin:/bin");
+            var runs = List.of(checkout.run(environment, "ps"), archive.run(link, environment, "ps"));
+
+            // then
+            assertThat(runs)
+                    .allSatisfy(run -> assertThat(run.output()).contains("-XX:AOTCache=", "faults of children: 0\n"));
+        }
+    }
+
+    /** The clock of a file system may not advance between two steps of a test. */
+    private static void postdate(Path file) throws IOException {
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(3_600)));
     }
 }
