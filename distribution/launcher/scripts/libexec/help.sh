@@ -1,10 +1,13 @@
 # shellcheck shell=bash
 # "moor help", and the usage text of the commands that the launcher implements.
 
-# A checkout prints the CLI's own list of commands from the sources, which needs neither Java nor a build.
+# A checkout prints the CLI's own lists of commands from the sources, which needs neither Java nor a build.
 print_help() {
+  local texts=$root/core/cli/src/main/resources/io/moorage/cli/help
   if [ $# = 0 ] && ! is_archive; then
-    cat "$root/core/cli/src/main/resources/io/moorage/cli/help/commands.txt"
+    cat "$texts/everyday.txt"
+  elif [ "$*" = --all ] && ! is_archive; then
+    cat "$texts/commands.txt"
   else
     launcher_usage "${1:-}" || run_cli help "$@"
   fi

@@ -16,6 +16,7 @@ import io.moorage.cli.events.EventsVerb;
 import io.moorage.cli.explain.ExplainVerb;
 import io.moorage.cli.frameworks.FrameworksVerb;
 import io.moorage.cli.help.CommandOverview;
+import io.moorage.cli.help.HelpVerb;
 import io.moorage.cli.login.ConnectVerb;
 import io.moorage.cli.login.LoginVerb;
 import io.moorage.cli.login.LogoutVerb;
@@ -332,7 +333,7 @@ public final class Moor {
         verbs.put("completion", CompletionVerb::new);
         verbs.put("version", VersionVerb::new);
         verbs.put("bench", new ExternalCommand("io.moorage.benchmarks.BenchVerb"));
-        verbs.put("help", invocation -> new CommandLine.HelpCommand());
+        verbs.put("help", invocation -> new HelpVerb(Moor::unknownCommand));
         return verbs;
     }
 }

@@ -158,7 +158,7 @@ class ArchiveTest {
     void shouldSayItsVersionAndItsVerbs() throws Exception {
         // when
         var version = moorage.moor("version");
-        var help = moorage.moor("help");
+        var help = moorage.moor("help", "--all");
         var test = moorage.moor("test");
 
         // then

@@ -60,7 +60,7 @@ class ClientArchiveTest {
 
     @Test
     void shouldOfferOnlyTheClientCommands() throws Exception {
-        var listed = succeed("moor help")
+        var listed = succeed("moor help --all")
                 .lines()
                 .filter(line -> line.startsWith("  "))
                 .map(line -> line.strip().split(" ", 2)[0]);

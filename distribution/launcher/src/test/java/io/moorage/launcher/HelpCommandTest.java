@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher's part of {@code help} and {@code completion}. */
 class HelpCommandTest {
-    private static final String OVERVIEW = "core/cli/src/main/resources/io/moorage/cli/help/commands.txt";
+    private static final String TEXTS = "core/cli/src/main/resources/io/moorage/cli/help/";
 
     @TempDir
     private Path folder;
@@ -19,13 +19,17 @@ class HelpCommandTest {
     @Test
     void shouldPrintHelpInACheckoutWithoutBuilding() throws Exception {
         // given
-        var moor = MoorFolder.checkout(folder).write(OVERVIEW, Files.readString(Path.of("../..", OVERVIEW)));
+        var moor = MoorFolder.checkout(folder);
+        for (var name : List.of("everyday.txt", "commands.txt")) {
+            moor.write(TEXTS + name, Files.readString(Path.of("../..", TEXTS, name)));
+        }
 
         // when
         String help = moor.run(Map.of(), "help").output();
 
         // then
-        assertThat(help).containsOnlyOnce("Usage:").contains("\nWorkloads:\n", "\nSource checkout:\n");
+        assertThat(help).containsOnlyOnce("Usage:").contains("\nWorkloads:\n", "moor help --all");
+        assertThat(moor.run(Map.of(), "help", "--all").output()).contains("\nSource checkout:\n");
         assertThat(moor.run(Map.of()).output()).isEqualTo(help);
         for (String command : List.of("test", "build", "dist", "format", "cache", "publish", "classpath")) {
             assertThat(moor.run(Map.of(), "help", command).output())

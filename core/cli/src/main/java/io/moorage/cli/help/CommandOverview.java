@@ -8,11 +8,12 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /**
- * The text of {@code moor help}: all commands, grouped by task. It is a plain file so that the launcher can print it in
- * a checkout that has not been built.
+ * The texts of {@code moor help}: the everyday commands, and all of them. They are plain files so that the launcher can print
+ * them in a checkout that has not been built.
  */
 public final class CommandOverview {
-    private static final String FILE = "help/commands.txt";
+    private static final String EVERYDAY = "help/everyday.txt";
+    private static final String ALL = "help/commands.txt";
     private static final String CHECKOUT_GROUP = "(?m)^Source checkout:\n(  .*\n)+\n";
     private static final String SECTION = "overview";
 
@@ -23,12 +24,12 @@ public final class CommandOverview {
         moor.getCommandSpec()
                 .usageMessage()
                 .sectionKeys(List.of(SECTION))
-                .sectionMap(Map.of(SECTION, help -> text(false)));
+                .sectionMap(Map.of(SECTION, help -> text(EVERYDAY, false)));
     }
 
     /** Returns the listed commands, with or without those that need a source checkout. */
     public static List<String> commands(boolean checkout) {
-        return text(checkout)
+        return text(ALL, checkout)
                 .lines()
                 .filter(line -> line.startsWith("  "))
                 .map(CommandOverview::command)
@@ -39,8 +40,12 @@ public final class CommandOverview {
         return line.strip().split(" {2,}", 2)[0];
     }
 
-    private static String text(boolean checkout) {
-        String text = TextResource.read(FILE)
+    static String all() {
+        return text(ALL, false);
+    }
+
+    private static String text(String file, boolean checkout) {
+        String text = TextResource.read(file)
                 .lines()
                 .filter(line -> !ClientArchive.lacks(command(line)))
                 .collect(Collectors.joining("\n", "", "\n"))

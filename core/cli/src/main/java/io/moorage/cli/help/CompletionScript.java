@@ -31,7 +31,10 @@ public final class CompletionScript {
             if (command == null) {
                 moor.addSubcommand(name, launcherCommand(name));
             } else if (name.equals("help")) {
-                moor.addSubcommand(name, new CommandLine(new CommandLine.HelpCommand()));
+                // Picocli completes the names of commands only after its own help command.
+                var help = new CommandLine(new CommandLine.HelpCommand());
+                help.getCommandSpec().addOption(OptionSpec.builder("--all").build());
+                moor.addSubcommand(name, help);
             } else if (name.contains(" ")) {
                 var words = name.split(" ", 2);
                 moor.subcommands()
