@@ -1,5 +1,6 @@
 package io.moorage.cli.client;
 
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +24,32 @@ record ClusterLogin(String cluster, Authorities pinned, List<MasterAddress> mast
         }
         var known = new KnownClusters(invocation);
         var tls = given.stream().map(MasterAddress::withTls).toList();
+        var silent = new SilentMasters(invocation);
+        var skipped = silent.addresses();
+        var probes = new HashMap<MasterAddress, TlsProbe>();
+        Prober once = (address, trust) -> probes.computeIfAbsent(address, absent -> TlsProbe.of(address, trust));
+        var login = search(
+                tls,
+                authorities,
+                known,
+                (address, trust) ->
+                        skipped.contains(address.authority()) ? TlsProbe.SKIPPED : once.probe(address, trust));
+        if (probes.values().stream().allMatch(TlsProbe::down)) {
+            login = search(tls, authorities, known, once);
+        }
+        probes.forEach((address, probe) -> silent.record(address, probe.silent()));
+        return login;
+    }
+
+    private interface Prober {
+        TlsProbe probe(MasterAddress address, Authorities trust);
+    }
+
+    private static Optional<ClusterLogin> search(
+            List<MasterAddress> tls, Authorities authorities, KnownClusters known, Prober prober) {
         boolean allDown = true;
         for (var address : tls) {
-            var probe = TlsProbe.of(address, authorities);
+            var probe = prober.probe(address, authorities);
             if (probe.cluster().isPresent()) {
                 var cluster = probe.cluster().get();
                 return Optional.of(new ClusterLogin(
@@ -38,15 +62,15 @@ record ClusterLogin(String cluster, Authorities pinned, List<MasterAddress> mast
                 ? tls.stream()
                         .flatMap(address -> known.clusterOf(address).stream())
                         .findFirst()
-                        .map(cluster -> failOver(cluster, tls, others(known, cluster), authorities.only(cluster)))
+                        .map(cluster -> failOver(cluster, tls, others(known, cluster), authorities.only(cluster), prober))
                 : Optional.empty();
     }
 
     private static ClusterLogin failOver(
-            String cluster, List<MasterAddress> down, List<MasterAddress> others, Authorities pinned) {
+            String cluster, List<MasterAddress> down, List<MasterAddress> others, Authorities pinned, Prober prober) {
         var responding = others.stream()
                 .filter(address -> !down.contains(address))
-                .filter(address -> TlsProbe.of(address, pinned).cluster().isPresent())
+                .filter(address -> prober.probe(address, pinned).cluster().isPresent())
                 .findFirst();
         return new ClusterLogin(
                 cluster, pinned, ordered(responding.orElse(down.getFirst()), others, down), responding.isPresent());

@@ -1,5 +1,6 @@
 package io.moorage.cli.client;
 
+import java.util.Comparator;
 import io.moorage.protocol.api.MembershipApi;
 import io.moorage.zookeeper.ZooKeeperAddress;
 import java.time.Duration;
@@ -28,11 +29,26 @@ public final class MasterSearch {
         // If none responds, the error names the first.
         return clients.size() == 1
                 ? first
-                : clients.stream()
-                        .filter(MasterClient::answers)
-                        .findFirst()
+                : firstResponding(clients, new SilentMasters(invocation))
                         .map(found -> found.failingOverToAlike(clients))
                         .orElse(first);
+    }
+
+    private static Optional<MasterClient> firstResponding(List<MasterClient> clients, SilentMasters silent) {
+        var last = silent.addresses();
+        var ordered = new ArrayList<>(clients);
+        ordered.sort(
+                Comparator.comparing(client -> last.contains(client.address().authority())));
+        for (var client : ordered) {
+            try {
+                client.get("/health");
+                silent.record(client.address(), false);
+                return Optional.of(client);
+            } catch (FailedException unreachable) {
+                silent.record(client.address(), SilentMasters.isSilence(unreachable.getCause()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns a client for each configured master, and for each other known master of a TLS cluster. */

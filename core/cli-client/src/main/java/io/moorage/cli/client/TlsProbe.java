@@ -4,9 +4,7 @@ import io.moorage.trust.Certificates;
 import io.moorage.trust.HostCertificates;
 import io.moorage.trust.MasterTransport;
 import java.io.IOException;
-import java.net.SocketException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
+import java.net.ConnectException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
@@ -16,8 +14,11 @@ import javax.net.ssl.HttpsURLConnection;
  *
  * @param cluster the fingerprint of the trusted CA that the server proved to be a master of
  * @param down whether no server responded at all
+ * @param silent whether it did not even refuse the connection
  */
-record TlsProbe(Optional<String> cluster, boolean down) {
+record TlsProbe(Optional<String> cluster, boolean down, boolean silent) {
+    static final TlsProbe SKIPPED = new TlsProbe(Optional.empty(), true, true);
+
     private static final int CONNECT_MILLIS_MAX = 3_000;
     private static final int HANDSHAKE_MILLIS_MAX = 10_000;
     private static final int BODY_BYTES_MAX = 1024;
@@ -33,13 +34,10 @@ record TlsProbe(Optional<String> cluster, boolean down) {
             var chain = connection.getServerCertificates();
             var authority = (X509Certificate) chain[chain.length - 1];
             release(connection);
-            return new TlsProbe(Optional.of(Certificates.fingerprint(authority)), false);
+            return new TlsProbe(Optional.of(Certificates.fingerprint(authority)), false, false);
         } catch (IOException e) {
-            return new TlsProbe(
-                    Optional.empty(),
-                    e instanceof SocketException
-                            || e instanceof SocketTimeoutException
-                            || e instanceof UnknownHostException);
+            boolean silent = SilentMasters.isSilence(e);
+            return new TlsProbe(Optional.empty(), silent || e instanceof ConnectException, silent);
         }
     }
 

@@ -1,5 +1,8 @@
 package io.moorage.cli.client;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import com.sun.net.httpserver.HttpServer;
+import java.net.ServerSocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -123,6 +126,80 @@ class MasterSearchTest {
                         .asInt())
                 .isEqualTo(second.port);
         assertThat(second.tokens).containsOnly("Bearer saved");
+    }
+
+    @Test
+    void shouldTryALostMasterOfATlsClusterInOneCommandOnly() throws Exception {
+        var second = member(ours);
+        login();
+        first.stop();
+        try (var lost = new LostMaster(first.port)) {
+            assertThat(find("https://" + first.address()).address().port()).isEqualTo(second.port);
+            int attempts = lost.connections.get();
+
+            assertThat(find("https://" + first.address()).address().port()).isEqualTo(second.port);
+            assertThat(lost.connections).hasPositiveValue().hasValue(attempts);
+
+            var later = InstantSource.offset(InstantSource.system(), SilentMasters.MEMORY);
+            MasterSearch.find(
+                    Optional.of("https://" + first.address()),
+                    new Invocation(System.out, System.err, Map.of(), home, later, List.of()));
+            assertThat(lost.connections).hasValueGreaterThan(attempts);
+        }
+    }
+
+    @Test
+    void shouldReturnToALostMasterWhenNoOtherResponds() throws Exception {
+        var second = member(ours);
+        login();
+        new SilentMasters(invocation(home, Map.of())).record(new MasterAddress("127.0.0.1", first.port, true), true);
+        second.stop();
+
+        assertThat(find("https://" + second.address()).address().port()).isEqualTo(first.port);
+        assertThat(new SilentMasters(invocation(home, Map.of())).addresses()).isEmpty();
+    }
+
+    @Test
+    void shouldTryALostMasterOfAListInOneCommandOnly() throws Exception {
+        var plain = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        plain.start();
+        try (var lost = new LostMaster(0)) {
+            int port = plain.getAddress().getPort();
+            var list = "http://127.0.0.1:%d,http://127.0.0.1:%d".formatted(lost.socket.getLocalPort(), port);
+            assertThat(find(list).address().port()).isEqualTo(port);
+            int attempts = lost.connections.get();
+
+            assertThat(find(list).address().port()).isEqualTo(port);
+            assertThat(lost.connections).hasPositiveValue().hasValue(attempts);
+        } finally {
+            plain.stop(0);
+        }
+    }
+
+    /** Resets each connection, which a client treats like a timeout. */
+    private static final class LostMaster implements AutoCloseable {
+        final AtomicInteger connections = new AtomicInteger();
+        final ServerSocket socket;
+
+        LostMaster(int port) throws IOException {
+            socket = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
+            Thread.ofVirtual().start(() -> {
+                while (!socket.isClosed()) {
+                    try (var connection = socket.accept()) {
+                        connections.incrementAndGet();
+                        connection.setSoLinger(true, 0);
+                        connection.getInputStream().skipNBytes(1);
+                    } catch (IOException closed) {
+                        // The loop ends if it was the server's socket.
+                    }
+                }
+            });
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
     }
 
     @Test
