@@ -1,5 +1,9 @@
 package io.moorage.cli;
 
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayOutputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -277,6 +281,69 @@ class BatchVerbsTest {
         assertThat(logs.output()).isEqualTo("hello\n");
         assertThat(none.errors()).contains("No logs for task 3 of batch job 'sweep'.");
         assertThat(cancel.output()).contains("Cancelled sweep.");
+    }
+
+    @Test
+    void shouldSaveTheOutputsOfEveryTaskThatSucceededAndNameTheLostOnes() throws IOException {
+        // given
+        master.answer("GET " + ROOT, 200, "{\"frameworkId\":\"fw-2\"}")
+                .answer("GET " + ROOT + "/sweep", 200, "{\"definition\":{\"outputs\":[\"score\"]}}")
+                .answer("GET " + ROOT + "/sweep/results", 200, """
+                        {"next":2,"results":[{"index":0,"state":"succeeded","taskId":"t0"},
+                          {"index":1,"state":"succeeded","taskId":"t1"}]}""")
+                .answer("GET " + ROOT + "/sweep/results?from=2", 200, """
+                        {"results":[{"index":2,"state":"failed","taskId":"t2"},
+                          {"index":3,"state":"succeeded","taskId":"t3"}]}""")
+                .answer("GET /moorage/v1/tasks/fw-2/t0/file", tar("score", "0.5"))
+                .answer("GET /moorage/v1/tasks/fw-2/t3/file", tar("score", "0.9"));
+        var to = home.resolve("results");
+
+        // when
+        var first = terminal.run("batch", "outputs", "sweep", "--to", to.toString());
+        master.answer("GET /moorage/v1/tasks/fw-2/t1/file", tar("score", "0.7"));
+        var second = terminal.run("batch", "outputs", "sweep", "--to", to.toString());
+        Files.writeString(to.resolve("0/score"), "edited");
+        var third = terminal.run("batch", "outputs", "sweep", "--to", to.toString());
+
+        // then
+        assertThat(first.exitCode()).isOne();
+        assertThat(first.errors()).contains("outputs of task 1:", "Left out 1 task", "Saved the outputs of 2 tasks");
+        assertThat(second.exitCode()).isZero();
+        assertThat(to.resolve("1/score")).hasContent("0.7");
+        assertThat(to.resolve("2")).doesNotExist();
+        assertThat(to.resolve("3/score")).hasContent("0.9");
+        assertThat(third.errors()).contains("is in the way");
+        assertThat(to.resolve("0/score")).hasContent("edited");
+    }
+
+    @Test
+    void shouldSaveTheResultFilesOfAJobThatReusesTasks() {
+        // given
+        master.answer("GET " + ROOT, 200, "{\"frameworkId\":\"fw-2\"}")
+                .answer("GET " + ROOT + "/sweep", 200, "{}")
+                .answer("GET " + ROOT + "/sweep/results", 200, """
+                        {"results":[{"index":12,"state":"succeeded","taskId":"t","filePrefix":"indexes/12."}]}""")
+                .answer("GET /moorage/v1/tasks/fw-2/t/file", 200, "text/plain", "144");
+
+        // when
+        var result = terminal.run("batch", "outputs", "sweep", "--to", home.toString());
+
+        // then
+        assertThat(result.output()).contains("Saved the outputs of 1 task");
+        assertThat(home.resolve("12/result")).hasContent("144");
+        assertThat(master.requests().getLast()).contains("12.result");
+    }
+
+    private static byte[] tar(String name, String text) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var tar = new TarArchiveOutputStream(bytes)) {
+            var entry = new TarArchiveEntry(name);
+            entry.setSize(text.length());
+            tar.putArchiveEntry(entry);
+            tar.write(text.getBytes(StandardCharsets.US_ASCII));
+            tar.closeArchiveEntry();
+        }
+        return bytes.toByteArray();
     }
 
     @Test

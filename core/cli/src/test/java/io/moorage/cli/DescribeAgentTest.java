@@ -60,12 +60,12 @@ class DescribeAgentTest {
                 .startsWith("host1: draining\n")
                 .contains("attributes rack:r1\\n\\u001B[31m\n", "runtimes process\n", "warning No engine.")
                 .contains("drain draining, started 5 min ago", "waiting for framework 'f'")
-                .contains("cpus 4 1.5 0.25 - 2\n", "gpus 2 0 - - -\n", "mem 8 GB 256 MB 32 MB - -\n")
+                .contains("cpus 4 1.5 0.25 - 2\n", "gpus 2 0 - - -\n", "mem 8 GiB 256 MiB 32 MiB - -\n")
                 .contains(
-                        "disk data: low, 5 MB of 100 MB free, 20% of inodes used",
-                        "disk use images 3 MB", "no --manage-disk")
+                        "disk data: low, 5 MiB of 100 MiB free, 20% of inodes used",
+                        "disk use images 3 MiB", "no --manage-disk")
                 .contains("reclaim off: no cgroups", "Not measured: 1 task.")
-                .contains("t1 batch ci running 1.5 256 MB", "Showing 500 of 501 tasks.");
+                .contains("t1 batch ci running 1.5 256 MiB", "Showing 500 of 501 tasks.");
         assertThat(json.path("tasks").asInt()).isEqualTo(501);
         assertThat(json.at("/used/cpus").asDouble()).isEqualTo(0.25);
         assertThat(json.at("/activeTasks/0/id").asText()).isEqualTo("t1");

@@ -130,7 +130,7 @@ class CommandLineTest {
 
         // then
         assertThat(help.exitCode()).isZero();
-        assertThat(help.output())
+        assertThat(new Terminal(home, Map.of()).run("help", "--all").output())
                 .contains("run", "ps", "describe", "logs", "scale", "restart", "kill", "rm", "explain", "events")
                 .contains("plugin", "doctor", "version", "Exit codes: 0 success");
         assertThat(bare.output()).isEqualTo(help.output());
@@ -188,7 +188,7 @@ class CommandLineTest {
         assertThat(fromFile.exitCode()).isEqualTo(2);
         assertThat(fromFile.errors()).contains("Invalid value for --agent-reregister-timeout.");
         assertThat(fromFlag.exitCode()).isEqualTo(2);
-        assertThat(fromFlag.errors()).contains("Invalid value for --agent-ping-timeout.", "1 to 86400");
+        assertThat(fromFlag.errors()).contains("Invalid value for --agent-ping-timeout.", "1s to 1d");
         assertThat(ofAgent.exitCode()).isEqualTo(2);
     }
 

@@ -140,7 +140,7 @@ class ManagedDiskEndToEndTest {
             docker.run("rm -r disk/many");
 
             // then
-            cluster.await("it is a problem", () -> problems(cluster).contains("docker disk has 0 of 100 MB free"));
+            cluster.await("it is a problem", () -> problems(cluster).contains("docker disk has 0 of 100 MiB free"));
             assertThat(cluster.api().require("/moorage/v1/agents").toString()).contains("Docker's disk is full");
             docker.run("rm disk/filler");
             cluster.await("the problem ends", () -> !problems(cluster).contains("docker disk"));

@@ -44,6 +44,16 @@ class ServiceReportsEndToEndTest {
     }
 
     @Test
+    void shouldShowNoWordOfMarathonForAServiceInTheFormat() throws IOException {
+        var text = "{moorage: 1, kind: service, id: plain/web, command: serve, port: 80, mem: 64MiB, instances: 0}";
+        var file = Files.writeString(up.home().resolve("plain.yaml"), text);
+        assertThat(Terminal.at(up).run("run", file.toString()).exitCode()).isZero();
+
+        assertThat(describe("plain/web")).contains("64 MiB").doesNotContainIgnoringCase("marathon");
+        assertThat(Terminal.at(up).run("ps").output()).startsWith("SERVICE ");
+    }
+
+    @Test
     void shouldWarnOfASharedDnsName() throws IOException {
         run("id: api-mall, instances: 0");
 

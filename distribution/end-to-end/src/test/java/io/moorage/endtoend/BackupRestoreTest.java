@@ -208,7 +208,7 @@ class BackupRestoreTest {
         // then
         awaitStarts(data, 2);
         assertThat(moor("volume list"))
-                .contains(data, "east", "64 MB", "kept until")
+                .contains(data, "east", "64 MiB", "kept until")
                 .doesNotContain(foreign);
         assertThat(client().run("volume restore db").text()).contains("replaced by a restore");
         assertThat(client().run("volume destroy " + foreign).text()).contains("No volume has this ID");

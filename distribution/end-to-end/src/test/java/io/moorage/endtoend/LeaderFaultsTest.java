@@ -116,7 +116,7 @@ class LeaderFaultsTest {
     void shouldKeepTheHistoryAndLogsOfALeaderWithAFullDisk() throws Exception {
         // given
         FullDiskTest.fill(disk(leader).resolve("other"));
-        assertThat(moor().run("doctor").text()).contains("only 0 MB free on the master " + addresses.get(leader));
+        assertThat(moor().run("doctor").text()).contains("only 0 MiB free on the master " + addresses.get(leader));
 
         // when
         assertThat(client(leader).post(BATCH, Optional.of(Json.read(JOB))).ok()).isTrue();

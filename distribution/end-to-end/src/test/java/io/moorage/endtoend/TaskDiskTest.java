@@ -168,7 +168,7 @@ class TaskDiskTest {
                      "container": {"volumes": [{"containerPath": "data", "mode": "RW", "persistent": {"size": 16}}]}}""");
 
             // then
-            awaitFailure(cluster, "red", "has a size of 16 MB");
+            awaitFailure(cluster, "red", "has a size of 16 MiB");
             cluster.await(
                     "the agent warns",
                     () -> cluster.api().require("/moorage/v1/state").toString().contains("exceeds its size"));

@@ -63,7 +63,7 @@ record Example(ObjectNode json) {
         shell.run(
                 "moor up --detach --http=127.0.0.1:0 --runtime=process --resources='cpus:4;mem:8192' --data=$HOME/install");
         try {
-            assertThat(shell.run("moor run " + inert)).containsPattern("Installing %s.* MB".formatted(id()));
+            assertThat(shell.run("moor run " + inert)).containsPattern("Installing %s.* MiB".formatted(id()));
         } finally {
             shell.run("moor down --purge --yes --data=$HOME/install; rm -rf $HOME/.moor");
         }

@@ -199,7 +199,7 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
                 task.ready()
                         ? Optional.empty()
                         : Optional.of(Supervisor.installedMegabytes(task.report())
-                                        .map(size -> "Installing %s on %s: %d MB"
+                                        .map(size -> "Installing %s on %s: %d MiB"
                                                 .formatted(
                                                         clusters.spec(cluster).name(),
                                                         task.launch().ip(),

@@ -44,7 +44,7 @@ class LifecycleTest {
         engine.report(engine.task("head-0"), 153);
         host.settle(3);
         assertThat(engine.env("worker-0")).containsEntry("ENGINE_WAITS", "true");
-        assertThat(engine.field("/message")).isEqualTo("Installing toy on 10.0.0.1: 30 MB");
+        assertThat(engine.field("/message")).isEqualTo("Installing toy on 10.0.0.1: 30 MiB");
 
         engine.converge();
 

@@ -25,11 +25,11 @@ class ServiceReportTest {
         send("POST", "/v2/apps", "{'id': '/web', 'cmd': 'serve', 'cpus': 0.25, 'mem': 64}");
 
         assertThat(host.get(KIND).at("/workloads/0/columns").toString())
-                .contains("\"STATE\":\"running\"", "\"RUNNING\":\"1/1\"", "\"MEMORY\":\"64 MB\"");
+                .contains("\"STATE\":\"running\"", "\"RUNNING\":\"1/1\"", "\"MEMORY\":\"64 MiB\"");
         assertThat(report().at("/rollout/stage").asText()).isEqualTo("SETTLED");
         assertThat(report().at("/rollout/result").asText()).isEqualTo("/web is running: 1 of 1 instance.");
         assertThat(report().path("details").findValuesAsText("text"))
-                .contains("serve", "0.25 cpus, 64 MB per instance");
+                .contains("serve", "0.25 cpus, 64 MiB per instance");
         assertThat(host.get(KIND + "?view=tasks").at("/tasks/0/workload").asText())
                 .isEqualTo("/web");
         assertThat(host.get(KIND + "?view=output&command=ps").at("/output/apps"))

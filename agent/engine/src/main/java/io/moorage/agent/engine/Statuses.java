@@ -261,7 +261,7 @@ final class Statuses {
                         StatusSource.AGENT,
                         Optional.of(StatusReason.CONTAINER_LIMITATION_MEMORY),
                         message.isEmpty()
-                                ? "Memory limit exceeded: task '%s' used more than its %s MB."
+                                ? "Memory limit exceeded: task '%s' used more than its %s MiB."
                                         .formatted(held.taskId().value(), memory(held))
                                 : message);
             case ExitStatus.Unknown() ->

@@ -188,7 +188,7 @@ class LaunchesTest {
                     exited 0    | false | TASK_FINISHED | EXECUTOR | ''                          | Command exited with status 0
                     exited 7    | false | TASK_FAILED   | EXECUTOR | ''                          | Command exited with status 7
                     signalled 9 | false | TASK_FAILED   | EXECUTOR | ''                          | Command terminated with signal Killed
-                    memory 0    | false | TASK_FAILED   | AGENT    | CONTAINER_LIMITATION_MEMORY | Memory limit exceeded: task 't' used more than its 128 MB.
+                    memory 0    | false | TASK_FAILED   | AGENT    | CONTAINER_LIMITATION_MEMORY | Memory limit exceeded: task 't' used more than its 128 MiB.
                     unknown 0   | false | TASK_FAILED   | AGENT    | EXECUTOR_TERMINATED         | Task 't' terminated, but its exit status is unknown.
                     exited 0    | true  | TASK_KILLED   | EXECUTOR | ''                          | Command exited with status 0
                     signalled 15| true  | TASK_KILLED   | EXECUTOR | ''                          | Command terminated with signal Terminated

@@ -77,7 +77,7 @@ public record Answer(String request, int status, JsonNode json, String text) {
         var locking = json.path("deployments").findValuesAsText("id");
         if (conflict() && !locking.isEmpty()) {
             // Marathon's message names a query parameter and a placeholder.
-            return "The app is locked by deployment '%s', which is still in progress. --force overrides it."
+            return "The service is locked by deployment '%s', which is still in progress. --force overrides it."
                     .formatted(String.join("', '", locking));
         }
         String message = json.path("message").asText(json.path("error").asText(""));

@@ -51,7 +51,7 @@ public final class Words {
         return ReportText.number(value);
     }
 
-    /** "512 MB", "2.5 GB"; a MB has 2^20 bytes, as in Mesos. */
+    /** "512 MiB", "2.5 GiB". */
     public static String mebibytes(double mib) {
         return ReportText.mebibytes(mib);
     }

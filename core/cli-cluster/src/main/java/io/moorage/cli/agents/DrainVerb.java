@@ -1,5 +1,6 @@
 package io.moorage.cli.agents;
 
+import io.moorage.cli.command.FlagUnits;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -64,9 +65,10 @@ public final class DrainVerb extends AskingVerb implements LossConfirmation.Flag
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
             description =
-                    "maximum time to wait; draining continues afterwards (default: 600, or 300 past a longer --deadline)")
+                    "maximum time to wait; draining continues afterwards (default: 10m, or 5m past a longer --deadline)")
     private Optional<Integer> timeout = Optional.empty();
 
     private boolean movedVolumes;

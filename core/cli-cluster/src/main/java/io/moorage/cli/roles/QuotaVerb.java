@@ -1,5 +1,6 @@
 package io.moorage.cli.roles;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.Table;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "list                    list quotas and their consumption",
-            "set ROLE                set either part, or both: --guarantee cpus=4,mem=1024 --limit cpus=8",
+            "set ROLE                set either part, or both: --guarantee cpus=4,mem=1GiB --limit cpus=8",
             "remove ROLE             remove a role's guarantee and limit"
         })
 public final class QuotaVerb extends RoleVerb {
@@ -36,14 +37,14 @@ public final class QuotaVerb extends RoleVerb {
             paramLabel = "NAME=AMOUNT",
             split = ",",
             description = "for set: resources held back for this role when making offers to others")
-    private Map<String, Double> guarantees = new LinkedHashMap<>();
+    private Map<String, String> guarantees = new LinkedHashMap<>();
 
     @Option(
             names = "--limit",
             paramLabel = "NAME=AMOUNT",
             split = ",",
             description = "for set: maximum total resources for the role")
-    private Map<String, Double> limits = new LinkedHashMap<>();
+    private Map<String, String> limits = new LinkedHashMap<>();
 
     @Option(names = "--no-guarantee", description = "for set: remove the guarantee")
     private boolean noGuarantee;
@@ -106,7 +107,7 @@ public final class QuotaVerb extends RoleVerb {
         var limit = part("limit", limits, noLimit, wanted);
         if (guarantee.isEmpty() && limit.isEmpty()) {
             throw wrong(
-                    action, "Specify --guarantee, --limit or both.", "%s --limit cpus=8,mem=4096".formatted(wanted));
+                    action, "Specify --guarantee, --limit or both.", "%s --limit cpus=8,mem=4GiB".formatted(wanted));
         }
         set(RoleApi.SET_QUOTA, wanted, new RoleApi.QuotaRequest(guarantee, limit, Optional.of(force)));
         say("Set the quota of role '%s'.".formatted(wanted));
@@ -114,11 +115,19 @@ public final class QuotaVerb extends RoleVerb {
     }
 
     /** Returns empty for a part that stays as it is. */
-    private Optional<Map<String, Double>> part(String name, Map<String, Double> amounts, boolean none, String role) {
+    private Optional<Map<String, Double>> part(String name, Map<String, String> amounts, boolean none, String role) {
         if (none && !amounts.isEmpty()) {
             throw wrong(action, "Specify only one of --%1$s and --no-%1$s.".formatted(name), role + " --no-" + name);
         }
-        return Optional.of(amounts).filter(given -> none || !given.isEmpty());
+        Map<String, Double> parsed = new LinkedHashMap<>();
+        amounts.forEach((resource, text) -> parsed.put(
+                resource,
+                FlagUnits.amount(resource, text)
+                        .orElseThrow(() -> wrong(
+                                action,
+                                "'%s' is not an amount of '%s'.".formatted(text, resource),
+                                "%s --%s cpus=8,mem=4GiB".formatted(role, name)))));
+        return Optional.of(parsed).filter(given -> none || !given.isEmpty());
     }
 
     private ExitCode removed(String wanted) {

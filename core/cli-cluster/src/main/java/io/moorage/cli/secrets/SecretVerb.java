@@ -72,7 +72,7 @@ public final class SecretVerb extends AskingVerb {
 
     @Option(
             names = "--env",
-            paramLabel = "APP/ENV",
+            paramLabel = "APPLICATION/ENV",
             description = "use that role's environment, such as shop/staging, which has its own secrets")
     private Optional<String> environment = Optional.empty();
 

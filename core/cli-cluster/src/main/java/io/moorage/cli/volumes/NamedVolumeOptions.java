@@ -1,5 +1,6 @@
 package io.moorage.cli.volumes;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.volumes.named.NamedVolumeClient;
@@ -70,8 +71,9 @@ final class NamedVolumeOptions {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "maximum time to wait; the work continues afterwards (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
+            description = "maximum time to wait; the work continues afterwards (default: ${DEFAULT-VALUE}s)")
     private int timeoutSeconds = 3_600;
 
     NamedVolumeCommands commands(AskingVerb verb, String name) {

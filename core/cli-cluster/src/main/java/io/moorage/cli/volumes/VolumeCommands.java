@@ -95,7 +95,7 @@ public record VolumeCommands(Verb verb, MasterClient master) {
         var workload = target.orElse(text(volumes.getFirst(), "workload"));
         if (workload.isEmpty()) {
             throw FailedException.usage(
-                    failure, "Its last workload is unknown.", "moor volume restore %s APP".formatted(source));
+                    failure, "Its last workload is unknown.", "moor volume restore %s SERVICE".formatted(source));
         }
         send(ApiRequest.of(VolumeApi.RESTORE_VOLUMES).with(new VolumeRestoreRequest(ids(volumes), workload)), failure);
         var count = Words.count(volumes.size(), "volume");
@@ -231,7 +231,7 @@ public record VolumeCommands(Verb verb, MasterClient master) {
                 .map(volume -> text(volume, "workload"))
                 .filter(workload -> workload.startsWith(group))
                 .findFirst()
-                .map("It is a group. Specify each of its apps and pods, such as '%s'."::formatted)
+                .map("It is a group. Specify each of its services, such as '%s'."::formatted)
                 .orElse(
                         "No volume has this ID, and no workload of this name has kept volumes. A named volume of another role needs --role.");
     }

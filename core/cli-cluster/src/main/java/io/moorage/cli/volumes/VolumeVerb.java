@@ -1,5 +1,6 @@
 package io.moorage.cli.volumes;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.agents.AgentResources;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
@@ -11,7 +12,6 @@ import io.moorage.cli.text.Words;
 import io.moorage.cli.volumes.named.NamedVolumeClient;
 import io.moorage.cli.volumes.named.NamedVolumeCommands;
 import io.moorage.cli.volumes.named.VolumeDownload;
-import io.moorage.workload.format.Units;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,15 +45,15 @@ import picocli.CommandLine.Parameters;
             "",
             "Persistent volumes, which have no name:",
             "adopt SERVICE           turn its volumes into named ones, with a rolling restart and no copying",
-            "restore SOURCE [APP]    give a kept volume, or all of a removed app, to an app or pod of its role",
+            "restore SOURCE [ID]     give a kept volume, or all of a removed service, to a service of its role",
             "destroy SOURCE          destroy a kept or unowned volume, or all of a removed workload",
-            "create AGENT ROLE ID    create a volume from the role's reserved disk: --size MIB --path data",
-            "grow AGENT ROLE ID      add reserved disk to a volume: --by MIB",
-            "shrink AGENT ROLE ID    return part of a volume to the reservation: --by MIB",
+            "create AGENT ROLE ID    create a volume from the role's reserved disk: --size 1GiB --path data",
+            "grow AGENT ROLE ID      add reserved disk to a volume: --by 1GiB",
+            "shrink AGENT ROLE ID    return part of a volume to the reservation: --by 1GiB",
             "destroy AGENT ROLE ID   destroy a volume",
             "",
             "A removed service's persistent volumes are kept for 24 hours (on the masters: --set service.volume_retention=72h), and count toward its role's disk. A new service with its ID starts empty unless you restore them first.",
-            "To rename a service, restore to another APP with the same role and volume paths. If APP is running, it restarts, and its own volumes are kept.",
+            "To rename a service, restore to another ID with the same role and volume paths. If that service is running, it restarts, and its own volumes are kept.",
             "Destroy kept volumes with 'destroy', because 'moor rm --purge' destroys the current ones if the service exists again. A volume 'without owner' never expires.",
             "However a persistent volume is destroyed, its data is listed for 24 hours as a destroyed named volume, which 'restore' and 'delete' accept."
         })
@@ -88,10 +88,15 @@ public final class VolumeVerb extends AskingVerb implements LossConfirmation.Fla
     @Option(
             names = "--size",
             paramLabel = "SIZE",
-            description = "for create and resize: volume size, such as 10GiB, or in MiB")
-    private Optional<String> size = Optional.empty();
+            converter = FlagUnits.Mib.class,
+            description = "for create and resize: volume size, such as 10GiB")
+    private Optional<Double> size = Optional.empty();
 
-    @Option(names = "--by", paramLabel = "MIB", description = "for grow and shrink: amount to add or remove")
+    @Option(
+            names = "--by",
+            paramLabel = "SIZE",
+            converter = FlagUnits.Mib.class,
+            description = "for grow and shrink: amount to add or remove")
     private Optional<Double> by = Optional.empty();
 
     @Option(
@@ -148,7 +153,7 @@ public final class VolumeVerb extends AskingVerb implements LossConfirmation.Fla
                         case list -> "It takes no arguments.";
                         case export -> "Specify NAME DIR.";
                         case adopt -> "Specify SERVICE.";
-                        case restore -> "Specify SOURCE [APP]. For a named volume, specify NAME.";
+                        case restore -> "Specify SOURCE [ID]. For a named volume, specify NAME.";
                         case destroy -> "Specify SOURCE, or AGENT ROLE ID. For a named volume, specify NAME.";
                         case create -> "Specify AGENT ROLE ID. For a named volume, specify NAME.";
                         case grow, shrink -> "Specify AGENT ROLE ID. For a named volume, use 'resize NAME'.";
@@ -232,12 +237,7 @@ public final class VolumeVerb extends AskingVerb implements LossConfirmation.Fla
     }
 
     private double size() {
-        var text = size.orElseThrow(() -> wrong("--size is required.", "--size"));
-        try {
-            return Units.mib(text).orElseGet(() -> Double.parseDouble(text));
-        } catch (NumberFormatException e) {
-            throw wrong("'%s' is not a size such as 10GiB, or a number of MiB.".formatted(text), "--size");
-        }
+        return size.orElseThrow(() -> wrong("--size is required.", "--size"));
     }
 
     private long wholeSize() {

@@ -1,5 +1,6 @@
 package io.moorage.cli.migration;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
@@ -73,7 +74,11 @@ public final class ImportVerb extends AskingVerb {
             description = "for services: a shell command that moves traffic to $MOOR_IMPORT_ENDPOINTS")
     private Optional<String> switchCommand = Optional.empty();
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "limit of each wait (default: 300)")
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
+            description = "limit of each wait (default: 5m)")
     private int timeoutSeconds = 300;
 
     @Option(names = "--force", description = "override a deployment in progress in Marathon")

@@ -35,7 +35,7 @@ public final class ExplainVerb extends AskingVerb {
 
     @Parameters(
             paramLabel = "ID",
-            description = "a workload (ID or KIND:ID), a task of an app, a framework ID or name, or a role")
+            description = "a workload (ID or KIND:ID), a task of a service, a framework ID or name, or a role")
     private String id = "";
 
     @Option(

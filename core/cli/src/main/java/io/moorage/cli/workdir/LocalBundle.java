@@ -233,7 +233,7 @@ public final class LocalBundle {
     private static BundleApi.BundleLimits readLimits(MasterClient master, String failure) {
         var request = ApiRequest.of(BundleApi.GET_BUNDLE_LIMITS);
         var answer = master.send(request);
-        return request.read(answer.orFail(failure, "Until then, fetch the files with 'uris'."));
+        return request.read(answer.orFail(failure, "Until then, download the files with the field 'fetch'."));
     }
 
     private void checkSize(List<LocalEntry> entries) {
@@ -250,7 +250,7 @@ public final class LocalBundle {
                     failure,
                     "It has %s, and the limit is %s. Its largest files are %s."
                             .formatted(size(bytes), size(limits.bundleBytes()), largest),
-                    "List large files in %s and fetch them with 'uris', or ask an operator to raise the setting 'bundle-max'."
+                    "List large files in %s and download them with 'fetch', or ask an operator to raise the setting 'bundle-max'."
                             .formatted(ignoreFile));
         }
     }

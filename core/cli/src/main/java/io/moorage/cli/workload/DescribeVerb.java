@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "describe",
-        description = "Show the details of an app, job, task or agent.",
+        description = "Show the details of a service, job, task or agent.",
         footer = {"", "If a workload or task has the same name as an agent, use the agent's full ID."})
 public final class DescribeVerb extends AskingVerb {
     @Parameters(

@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "ps", description = "List apps, cron jobs, batch jobs and the workloads of plugins, or past tasks.")
+@Command(name = "ps", description = "List services, cron jobs, batch jobs and the workloads of plugins, or past tasks.")
 public final class PsVerb extends AskingVerb {
     private static final int REASONS_MAX = 10;
 

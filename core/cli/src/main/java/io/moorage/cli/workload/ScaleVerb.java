@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "scale", description = "Set the number of instances of an app, or of one component of a workload.")
+@Command(name = "scale", description = "Set the number of instances of a service, or of one component of a workload.")
 public final class ScaleVerb extends AskingVerb {
     @Parameters(index = "0", paramLabel = "ID", description = "workload ID, or KIND:ID")
     private String id = "";

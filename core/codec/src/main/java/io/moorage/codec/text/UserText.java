@@ -43,7 +43,7 @@ public final class UserText {
     public static String read(InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(BYTES_MAX + 1);
         if (bytes.length > BYTES_MAX) {
-            throw new IOException("The file is larger than %d MB.".formatted(BYTES_MAX >> 20));
+            throw new IOException("The file is larger than %d MiB.".formatted(BYTES_MAX >> 20));
         }
         // Bytes that cannot be decoded become NUL, so one search finds the position of either error.
         var text = normalize(IOUtils.toString(reader(new ByteArrayInputStream(bytes), "\0")));

@@ -73,7 +73,7 @@ interface Router {
             if (site == null) {
                 throw new Rejection(
                         404,
-                        "No service has this host name. Add it to a service's 'routes', or to an app's label HAPROXY_0_VHOST.");
+                        "No service has this host name. Add it to a service's 'routes'.");
             }
             boolean hasTls = site.hasTls() || certificates.hasAutomatic(host);
             if (tls.isPresent() && !hasTls) {

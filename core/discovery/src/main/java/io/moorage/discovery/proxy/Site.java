@@ -82,6 +82,6 @@ final class Site {
 
     private static Rejection noRoute() {
         return new Rejection(
-                404, "No service has this path. Check the services' 'routes', or the apps' labels HAPROXY_0_PATH.");
+                404, "No service has this path. Check the services' 'routes'.");
     }
 }

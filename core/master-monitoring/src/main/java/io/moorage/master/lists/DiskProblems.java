@@ -34,7 +34,7 @@ final class DiskProblems {
                 && (double) disk.freeInodes() / disk.totalInodes() < (double) disk.freeBytes() / disk.totalBytes();
         return inodes
                 ? "%d of %d inodes".formatted(disk.freeInodes(), disk.totalInodes())
-                : "%d of %d MB".formatted(disk.freeBytes() >> 20, disk.totalBytes() >> 20);
+                : "%d of %d MiB".formatted(disk.freeBytes() >> 20, disk.totalBytes() >> 20);
     }
 
     private static String fix(DiskAccount account) {

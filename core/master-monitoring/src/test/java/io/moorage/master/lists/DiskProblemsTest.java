@@ -30,7 +30,7 @@ class DiskProblemsTest {
         report(Status.LOW, 90);
         var low = problem().orElseThrow();
         assertThat(low.critical()).isFalse();
-        assertThat(low.message()).contains("docker disk has 8 of 100 MB free", "--manage-disk");
+        assertThat(low.message()).contains("docker disk has 8 of 100 MiB free", "--manage-disk");
 
         agent.register();
         assertThat(problem()).contains(low);

@@ -118,7 +118,7 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
     public static final Setting<Long> HISTORY_MAX = new Setting<>(
             "history-max",
             SettingType.LARGE_SIZE,
-            "2GB",
+            "2GiB",
             "size of the task history, beyond which the top-level role with the most tasks loses its oldest");
 
     public static final Setting<Long> ARCHIVE_QUOTA = new Setting<>(
@@ -128,12 +128,12 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             "size of one top-level role's files in the archive, beyond which it loses its oldest tasks");
 
     public static final Setting<Long> BUNDLE_MAX =
-            new Setting<>("bundle-max", SettingType.SIZE, "1GB", "size of one uploaded directory");
+            new Setting<>("bundle-max", SettingType.SIZE, "1GiB", "size of one uploaded directory");
 
     public static final Setting<Long> BUNDLE_QUOTA = new Setting<>(
             "bundle-quota",
             SettingType.SIZE,
-            "50GB",
+            "50GiB",
             "size of all uploaded directories and stored images of one tenant");
 
     public static final Setting<Long> SNAPSHOT_QUOTA = new Setting<>(
@@ -151,7 +151,7 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
     public static final Setting<Long> CHECKPOINT_QUOTA = new Setting<>(
             "checkpoint-quota",
             SettingType.SIZE,
-            "100GB",
+            "100GiB",
             "size of one top-level role's checkpoints and database backups, beyond which new ones fail");
 
     public static final Setting<String> ARCHIVE = new Setting<>(
@@ -169,7 +169,7 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
             "those of --set",
             "the settings of the stores' plugins, such as credentials: one PLUGIN.KEY=VALUE per line");
     public static final Setting<Duration> ARCHIVE_WAIT = new Setting<>(
-            "archive-wait", SettingType.SECONDS, "600", "how long the return of a machine waits for its uploads");
+            "archive-wait", SettingType.SECONDS, "10m", "how long the return of a machine waits for its uploads");
     static final Setting<Boolean> AUTHENTICATE = new Setting<>(
             "authenticate",
             SettingType.SWITCH,
@@ -243,10 +243,10 @@ public record Setting<T>(String name, SettingType<T> type, String defaultText, S
     static final Setting<Duration> AGENT_REREGISTER_TIMEOUT = new Setting<>(
             "agent-reregister-timeout",
             SettingType.SECONDS,
-            "75",
+            "75s",
             "time for agents to reregister after a failover before they are marked unreachable; for a lost connection, the ping limit also applies");
     static final Setting<Duration> AGENT_PING_TIMEOUT =
-            new Setting<>("agent-ping-timeout", SettingType.SECONDS, "15", "interval between agent pings");
+            new Setting<>("agent-ping-timeout", SettingType.SECONDS, "15s", "interval between agent pings");
     static final Setting<Integer> AGENT_PINGS_MISSED = new Setting<>(
             "max-agent-ping-timeouts",
             SettingType.number("N", 1, Integer.MAX_VALUE),

@@ -46,10 +46,10 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
             new SettingType<>(FILE, "PEM certificates", SettingType::certificates);
 
     public static final SettingType<Long> SIZE =
-            new SettingType<>("SIZE", "a positive size with a unit, such as 512KB, 100MB or 2GB", SettingType::bytes);
+            new SettingType<>("SIZE", "a positive size with a unit, such as 512KiB, 100MiB or 2GiB", SettingType::bytes);
 
     static final SettingType<Long> LARGE_SIZE = new SettingType<>(
-            "SIZE", "at least 1MB, with a unit", text -> bytes(text).filter(bytes -> bytes >= 1 << 20));
+            "SIZE", "at least 1MiB, with a unit", text -> bytes(text).filter(bytes -> bytes >= 1 << 20));
 
     static final SettingType<URI> HTTPS_URL = new SettingType<>(
             "URL",
@@ -95,7 +95,7 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
     static final SettingType<Map<PluginId, Map<String, String>>> PLUGIN_SETTINGS =
             new SettingType<>(FILE, "one PLUGIN.KEY=VALUE per line", text -> Optional.of(PluginKeys.parse(text)));
 
-    private static final Pattern SIZE_PATTERN = Pattern.compile("(\\d+(?:\\.\\d+)?) ?(B|[KMGT](?:I?B)?)");
+    private static final Pattern SIZE_PATTERN = Pattern.compile("(\\d+(?:\\.\\d+)?) ?(B|[KMGT]I?B?)");
 
     public Optional<T> parse(String text) {
         try {
@@ -134,10 +134,10 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
         return text(label, "one line of text", ".+");
     }
 
+    /** A time that may also be a bare number of seconds. */
     static SettingType<Duration> seconds(Duration max) {
-        var number = number("SECONDS", 1, Math.toIntExact(max.toSeconds()));
-        return new SettingType<>(
-                number.label, number.expected, text -> number.parse(text).map(Duration::ofSeconds));
+        var time = time(max);
+        return new SettingType<>(time.label, time.expected, text -> time.parse(text.matches("\\d+") ? text + "s" : text));
     }
 
     static SettingType<Duration> time(Duration max) {

@@ -1,5 +1,6 @@
 package io.moorage.server.agent;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.agent.daemon.SandboxLimits;
 import io.moorage.agent.daemon.SandboxRetention;
 import io.moorage.api.FaultDomain;
@@ -55,7 +56,8 @@ public final class AgentOptions {
 
     @Option(
             names = "--gc-delay",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            converter = FlagUnits.LongSeconds.class,
             description = "how long to keep sandboxes of finished tasks; shorter as the disk fills (default: one week)")
     private long gcDelay = SandboxRetention.DEFAULT.delay().toSeconds();
 
@@ -67,9 +69,10 @@ public final class AgentOptions {
 
     @Option(
             names = "--disk-watch-interval",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            converter = FlagUnits.LongSeconds.class,
             description =
-                    "interval between checks for expired sandboxes, and between measurements of disk use (default: ${DEFAULT-VALUE})")
+                    "interval between checks for expired sandboxes, and between measurements of disk use (default: ${DEFAULT-VALUE}s)")
     private long diskWatchInterval = SandboxRetention.DEFAULT.every().toSeconds();
 
     @Option(
@@ -77,7 +80,7 @@ public final class AgentOptions {
             paramLabel = "SIZE",
             converter = ByteSize.class,
             description =
-                    "keep only the newest SIZE of each task's stdout and stderr, such as 100MB, while the agent runs; "
+                    "keep only the newest SIZE of each task's stdout and stderr, such as 100MiB, while the agent runs; "
                             + "needs sparse files, so 'du' shows the space in use and 'ls -l' all output (default: 100MB)")
     private long taskLogMax = 100L << 20;
 
@@ -103,8 +106,9 @@ public final class AgentOptions {
 
     @Option(
             names = "--container-disk-watch-interval",
-            paramLabel = "SECONDS",
-            description = "interval between disk quota checks (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.LongSeconds.class,
+            description = "interval between disk quota checks (default: ${DEFAULT-VALUE}s)")
     private long quotaInterval = SandboxLimits.DEFAULT.quotaInterval().toSeconds();
 
     @Option(
@@ -157,16 +161,18 @@ public final class AgentOptions {
 
     @Option(
             names = "--pull-stall-timeout",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            converter = FlagUnits.LongSeconds.class,
             description =
                     "fail an image pull that makes no progress for this long; to pull more than three layers at once, "
-                            + "raise Docker's max-concurrent-downloads (default: ${DEFAULT-VALUE})")
+                            + "raise Docker's max-concurrent-downloads (default: ${DEFAULT-VALUE}s)")
     private long pullStall = StallTimeouts.DEFAULT.pull().toSeconds();
 
     @Option(
             names = "--fetcher-stall-timeout",
-            paramLabel = "SECONDS",
-            description = "fail a download that receives nothing for this long (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.LongSeconds.class,
+            description = "fail a download that receives nothing for this long (default: ${DEFAULT-VALUE}s)")
     private long fetchStall = StallTimeouts.DEFAULT.fetch().toSeconds();
 
     @Option(

@@ -1,5 +1,6 @@
 package io.moorage.server.agent;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
@@ -90,8 +91,9 @@ public final class AgentVerb extends HostVerb {
 
     @Option(
             names = "--master-silence",
-            paramLabel = "SECONDS",
-            description = "seconds without a message from the master before reconnecting (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
+            description = "time without a message from the master before reconnecting (default: ${DEFAULT-VALUE}s)")
     private int masterSilence = 75;
 
     @Mixin

@@ -1,5 +1,6 @@
 package io.moorage.server.agent;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.cli.client.FailedException;
 import java.time.Duration;
@@ -9,27 +10,31 @@ import picocli.CommandLine.Option;
 final class ExecutorOptions {
     @Option(
             names = "--executor-registration-timeout",
-            paramLabel = "SECONDS",
-            description = "time for a new executor to subscribe (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.LongSeconds.class,
+            description = "time for a new executor to subscribe (default: ${DEFAULT-VALUE}s)")
     private long registration = ExecutorTimeouts.DEFAULT.registration().toSeconds();
 
     @Option(
             names = "--executor-reregistration-timeout",
-            paramLabel = "SECONDS",
-            description = "time for an executor to reconnect (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.LongSeconds.class,
+            description = "time for an executor to reconnect (default: ${DEFAULT-VALUE}s)")
     private long reregistration = ExecutorTimeouts.DEFAULT.reregistration().toSeconds();
 
     @Option(
             names = "--executor-shutdown-grace-period",
-            paramLabel = "SECONDS",
-            description = "time from SHUTDOWN to SIGKILL, unless the executor sets its own (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.LongSeconds.class,
+            description = "time from SHUTDOWN to SIGKILL, unless the executor sets its own (default: ${DEFAULT-VALUE}s)")
     private long shutdownGracePeriod =
             ExecutorTimeouts.DEFAULT.shutdownGracePeriod().toSeconds();
 
     @Option(
             names = "--recovery-timeout",
-            paramLabel = "SECONDS",
-            description = "how long executors wait for a stopped agent (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.LongSeconds.class,
+            description = "how long executors wait for a stopped agent (default: ${DEFAULT-VALUE}s)")
     private long recovery = ExecutorTimeouts.DEFAULT.recovery().toSeconds();
 
     ExecutorTimeouts timeouts() {

@@ -1,5 +1,6 @@
 package io.moorage.server.agent;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.agent.runtime.fetch.FetchSettings;
 import io.moorage.cli.client.FailedException;
 import io.moorage.server.options.ByteSize;
@@ -18,7 +19,7 @@ final class FetcherOptions {
     static final class CacheSize implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
-            return text.matches("(?i)0+ ?([KMGT]?B)?") ? 0 : new ByteSize().convert(text);
+            return text.matches("(?i)0+ ?([KMGT]I?)?B?") ? 0 : new ByteSize().convert(text);
         }
     }
 
@@ -26,7 +27,7 @@ final class FetcherOptions {
             names = "--fetcher-cache-size",
             paramLabel = "SIZE",
             converter = CacheSize.class,
-            description = "size of the cache for URIs with cache=true; 0 turns it off (default: 2GB)")
+            description = "size of the cache for URIs with cache=true; 0 turns it off (default: 2GiB)")
     private long cacheBytes = 2L << 30;
 
     @Option(
@@ -44,8 +45,9 @@ final class FetcherOptions {
 
     @Option(
             names = "--hadoop-timeout",
-            paramLabel = "SECONDS",
-            description = "time limit of one run of the Hadoop client (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.LongSeconds.class,
+            description = "time limit of one run of the Hadoop client (default: ${DEFAULT-VALUE}s)")
     private long hadoopTimeout = 1800;
 
     /** Checks the options, and returns the settings of the agent with a given data directory. */

@@ -1,5 +1,6 @@
 package io.moorage.server.discovery;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
@@ -46,9 +47,10 @@ abstract class BalancerVerb extends AskingVerb implements FlagSources {
 
     @Option(
             names = "--drain-timeout",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
             description =
-                    "how long open requests and connections delay the stop of an instance (default: ${DEFAULT-VALUE})")
+                    "how long open requests and connections delay the stop of an instance (default: ${DEFAULT-VALUE}s)")
     private int drainTimeout = 60;
 
     @Option(

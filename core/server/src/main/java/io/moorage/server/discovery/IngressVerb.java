@@ -98,7 +98,7 @@ public final class IngressVerb extends BalancerVerb {
     private void announce(boolean serving, CompletableFuture<String> ended) {
         if (serving) {
             answerLine(Json.object().put("url", "http://" + http).put("httpsUrl", "https://" + https));
-            say("Traefik listening on http://%s and https://%s. 'moor describe APP' shows an app's URLs."
+            say("Traefik listening on http://%s and https://%s. 'moor describe ID' shows a service's URLs."
                     .formatted(http, https));
         } else {
             ended.complete(

@@ -1,5 +1,6 @@
 package io.moorage.server.discovery;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
@@ -55,15 +56,17 @@ public final class ProxyVerb extends BalancerVerb {
 
     @Option(
             names = "--client-timeout",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
             description =
-                    "how long a client may stall an HTTP request or response (default: 60 with --https, else 3600)")
+                    "how long a client may stall an HTTP request or response (default: 60s with --https, else 1h)")
     private Optional<Integer> clientTimeout = Optional.empty();
 
     @Option(
             names = "--server-timeout",
-            paramLabel = "SECONDS",
-            description = "how long an instance may take to respond (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
+            description = "how long an instance may take to respond (default: ${DEFAULT-VALUE}s)")
     private int serverTimeout = 3_600;
 
     @Option(
@@ -111,7 +114,7 @@ public final class ProxyVerb extends BalancerVerb {
             json.put("dnsPort", server.port());
         });
         answerLine(json);
-        say("Proxy listening on %s. 'moor describe APP' shows an app's service ports and host names."
+        say("Proxy listening on %s. 'moor describe ID' shows a service's ports and host names."
                 .formatted(url + httpsUrl.map(" and "::concat).orElse("")));
         AutoCloseable both = () -> {
             try (log) {

@@ -1,5 +1,6 @@
 package io.moorage.server.master;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.MinAllocatable;
 import io.moorage.api.mesh.MeshRange;
@@ -49,8 +50,9 @@ public final class MasterOptions {
 
     @Option(
             names = "--offer-timeout",
-            paramLabel = "SECONDS",
-            description = "time before an unanswered offer is rescinded (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
+            description = "time before an unanswered offer is rescinded (default: ${DEFAULT-VALUE}s)")
     private int offerTimeout = 60;
 
     @Option(
@@ -95,14 +97,16 @@ public final class MasterOptions {
 
     @Option(
             names = "--preempt-after",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
             description = "how long a role can stay below its guarantee before lower-priority tasks are preempted "
                     + "(default: never preempt)")
     private Optional<Integer> preemptAfter = Optional.empty();
 
     @Option(
             names = "--fair-share-after",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
             description =
                     "how long a role's work can wait below its fair share before preemptible tasks of roles above theirs are killed (default: never)")
     private Optional<Integer> fairShareAfter = Optional.empty();

@@ -93,7 +93,7 @@ public enum MesosValue {
         }
         try {
             if (Files.size(Path.of(file)) > BYTES_MAX) {
-                throw new IllegalArgumentException("file '%s' is larger than 1 MB".formatted(file));
+                throw new IllegalArgumentException("file '%s' is larger than 1 MiB".formatted(file));
             }
             var content = UserText.read(Path.of(file));
             // A bracket can also start an IPv6 address.

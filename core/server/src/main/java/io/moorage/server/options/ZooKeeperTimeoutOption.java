@@ -1,5 +1,6 @@
 package io.moorage.server.options;
 
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.zookeeper.LeaderDetector;
 import java.time.Duration;
 import picocli.CommandLine.Option;
@@ -8,8 +9,9 @@ import picocli.CommandLine.Option;
 public final class ZooKeeperTimeoutOption {
     @Option(
             names = "--zk-session-timeout",
-            paramLabel = "SECONDS",
-            description = "session timeout to request from ZooKeeper (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
+            description = "session timeout to request from ZooKeeper (default: ${DEFAULT-VALUE}s)")
     private int seconds = (int) LeaderDetector.SESSION_TIMEOUT.toSeconds();
 
     public Duration timeout() {

@@ -32,7 +32,7 @@ public final class DownVerb extends Verb implements LossConfirmation.Flag {
 
     @Option(
             names = "--purge",
-            description = "also delete the data for good: apps, history, task logs, volumes and their snapshots")
+            description = "also delete the data for good: workloads, history, task logs, volumes and their snapshots")
     private boolean purge;
 
     @Option(names = "--yes", description = "with --purge: " + LossConfirmation.YES)

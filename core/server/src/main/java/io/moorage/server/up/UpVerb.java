@@ -281,7 +281,7 @@ public final class UpVerb extends HostVerb {
         say("Moorage is ready at %s after %s; data in '%s'."
                 .formatted(url, Words.duration(Duration.ofNanos(System.nanoTime() - startedAt)), data));
         say("  moor run FILE    start a service");
-        say("  moor ps          list apps and batch jobs");
+        say("  moor ps          list services and jobs");
         say("  moor down        stop the cluster and its tasks");
     }
 }

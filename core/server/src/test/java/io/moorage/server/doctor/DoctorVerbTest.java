@@ -40,7 +40,7 @@ class DoctorVerbTest {
         assertThat(doctor.exitCode()).isZero();
         assertThat(doctor.output())
                 .contains("2 agents connected", "'service' is running")
-                .contains("42 entries of 0.03 MB, 0 turns behind (0 ms), 0 followers")
+                .contains("42 entries of 0.03 MiB, 0 turns behind (0 ms), 0 followers")
                 .doesNotContain("BAD");
     }
 

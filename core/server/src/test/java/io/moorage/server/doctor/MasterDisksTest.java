@@ -41,7 +41,7 @@ class MasterDisksTest {
         assertThat(doctor.exitCode()).isEqualTo(1);
         assertThat(doctor.output())
                 .containsPattern("ok +disk .* free on the master " + standby.address())
-                .containsPattern("BAD +disk +only 0 MB free on the master " + leader.address());
+                .containsPattern("BAD +disk +only 0 MiB free on the master " + leader.address());
     }
 
     @Test

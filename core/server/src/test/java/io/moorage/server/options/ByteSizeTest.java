@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ByteSizeTest {
     @Test
     void shouldScaleAnyAmountByItsUnit() {
-        var shifts = Map.of("B", 0, "k", 10, "MB", 20, " MiB", 20, "gb", 30, "TB", 40);
+        var shifts = Map.of("B", 0, "k", 10, "MB", 20, " MiB", 20, "gb", 30, "Gi", 30, "TB", 40);
         new Random(1)
                 .longs(200, 1, 1_000_000)
                 .forEach(amount -> shifts.forEach((unit, shift) ->
@@ -23,6 +23,6 @@ class ByteSizeTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "100", "0MB", "-1MB", "MB", "1XB", "99999999999TB"})
     void shouldRejectOtherText(String text) {
-        assertThatThrownBy(() -> new ByteSize().convert(text)).hasMessageContaining("100MB");
+        assertThatThrownBy(() -> new ByteSize().convert(text)).hasMessageContaining("100MiB");
     }
 }

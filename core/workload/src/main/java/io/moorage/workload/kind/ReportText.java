@@ -38,9 +38,9 @@ public final class ReportText {
         return text.contains(".") ? text.replaceAll("0+$", "").replaceAll("\\.$", "") : text;
     }
 
-    /** Returns a text such as "512 MB" or "2.5 GB". A MB has 2^20 bytes, as in Mesos. */
+    /** Returns a text such as "512 MiB" or "2.5 GiB". */
     public static String mebibytes(double mib) {
-        return mib >= MIB_PER_GIB * 2 ? number(Math.round(mib / MIB_PER_GIB * 10) / 10.0) + " GB" : number(mib) + " MB";
+        return mib >= MIB_PER_GIB * 2 ? number(Math.round(mib / MIB_PER_GIB * 10) / 10.0) + " GiB" : number(mib) + " MiB";
     }
 
     /** Returns a text such as "1 instance" or "2 instances". */
@@ -48,7 +48,7 @@ public final class ReportText {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 
-    /** Returns a text such as "1 cpus, 128 MB, 2 gpus". */
+    /** Returns a text such as "1 cpus, 128 MiB, 2 gpus". */
     public static String resources(Sizes sizes) {
         return "%s cpus, %s".formatted(number(sizes.cpus()), mebibytes(sizes.mem()))
                 + sizes.others().entrySet().stream()

@@ -57,7 +57,7 @@ final class ServiceProgress {
 
     void addColumns(Workload report) {
         var sizes = app.definition().spec().sizes();
-        report.column("APP", app.id().value())
+        report.column("SERVICE", app.id().value())
                 .column("STATE", phase())
                 .column("RUNNING", count("Running") + "/" + desired)
                 .column("HEALTH", checked() ? count("Healthy") + "/" + desired : "-")

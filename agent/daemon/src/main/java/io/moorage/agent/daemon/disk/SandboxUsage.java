@@ -118,7 +118,7 @@ public record SandboxUsage(ContainerConfig container, long usedBytes) {
     }
 
     public String describe() {
-        return "task '%s' uses %d MB of disk but requested %d MB"
+        return "task '%s' uses %d MiB of disk but requested %d MiB"
                 .formatted(
                         container.task().taskId().value(), Math.ceilDiv(usedBytes, MB), requestedBytes(container) / MB);
     }

@@ -67,7 +67,7 @@ public record VolumeUsage(String path, long usedBytes, long sizeBytes) {
     }
 
     public String describe() {
-        return "volume '%s' holds %d MB but has a size of %d MB"
+        return "volume '%s' holds %d MiB but has a size of %d MiB"
                 .formatted(path, Math.ceilDiv(usedBytes, MB), sizeBytes / MB);
     }
 }

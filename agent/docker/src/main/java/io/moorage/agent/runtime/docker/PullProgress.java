@@ -59,7 +59,7 @@ final class PullProgress {
 
     /** Returns the amounts of the layers whose download has begun. */
     synchronized String describe() {
-        return "%d of %d MB"
+        return "%d of %d MiB"
                 .formatted(
                         layers.values().stream().mapToLong(Layer::receivedBytes).sum() >> 20,
                         layers.values().stream().mapToLong(Layer::totalBytes).sum() >> 20);

@@ -20,7 +20,7 @@ class PullProgressTest {
                 assertThat(pull.stalledFor()).isZero();
             }
         }
-        assertThat(pull.describe()).isEqualTo("100 of 100 MB");
+        assertThat(pull.describe()).isEqualTo("100 of 100 MiB");
     }
 
     @Test

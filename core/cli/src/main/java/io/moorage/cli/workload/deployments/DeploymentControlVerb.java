@@ -20,7 +20,7 @@ public abstract class DeploymentControlVerb extends ChangingVerb {
     @Command(
             name = "promote",
             description =
-                    "Accept an app's canaries and replace its other instances, or deploy an application's release to another.")
+                    "Accept a service's canaries and replace its other instances, or deploy an application's release to another.")
     public static final class Promote extends DeploymentControlVerb {
         @Option(names = "--to", paramLabel = "APPLICATION", description = "the application that gets the release")
         private Optional<String> to = Optional.empty();

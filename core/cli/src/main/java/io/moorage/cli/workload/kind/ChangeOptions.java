@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.kind;
 
+import io.moorage.cli.command.FlagUnits;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -14,8 +15,9 @@ public final class ChangeOptions {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "stop waiting after this long without progress (default: 60)")
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
+            description = "stop waiting after this long without progress (default: 60s)")
     private Optional<Integer> timeoutSeconds = Optional.empty();
 
     /** Returns the same options without {@code --detach}. */

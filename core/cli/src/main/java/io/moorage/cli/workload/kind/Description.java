@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.kind;
 
+import io.moorage.workload.format.FieldTable;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ApiRequest;
@@ -63,7 +64,10 @@ record Description(Verb verb, WorkloadReport report) {
             var text = detail.path("text").asText();
             field(label, label.matches("command|failed") ? text : Listing.withRelativeTimes(text, verb.now()));
         }
-        if (json.has("dns") && !json.path("details").findValuesAsText("label").contains("DNS name")) {
+        // The names of Mesos-DNS are for workloads in Marathon's syntax.
+        if (json.has("dns")
+                && !FieldTable.selects(json.path("definition"))
+                && !json.path("details").findValuesAsText("label").contains("DNS name")) {
             var names = new DnsNames(json.get("dns"));
             field("DNS name", names.name().orElse("none"));
             names.shortenedSrvName().ifPresent(name -> field("SRV name", name));

@@ -1,5 +1,7 @@
 package io.moorage.cli.workload.local;
 
+import java.nio.file.Path;
+import io.moorage.cli.command.FlagUnits;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.bundle.OutputChecksum;
@@ -41,6 +43,7 @@ import picocli.CommandLine.Parameters;
             "retry ID                rerun failed tasks, the finished tasks in --indices RANGE, or a workflow --from STEP",
             "logs ID INDEX           print a task's stdout (or --stderr) while its sandbox exists",
             "outputs ID INDEX        write the declared outputs of a task to stdout, as a tar archive",
+            "outputs ID --to DIR     save the outputs of all tasks that succeeded, each in DIR/INDEX",
             "cancel ID               kill running tasks and delete the job",
             "dispatch ID NAME=VALUE  run a stored definition with these parameters; each run gets its own ID",
             "stored [ID]             list the stored definitions, or print one; 'moor run FILE' stores and updates them",
@@ -88,6 +91,9 @@ public final class BatchVerb extends AskingVerb {
             description = "retry a workflow from this step, even if it succeeded")
     private Optional<String> from = Optional.empty();
 
+    @Option(names = "--to", paramLabel = "DIR", description = "for outputs: save those of all tasks in this directory")
+    private Optional<Path> directory = Optional.empty();
+
     @Option(names = "--stderr", description = "show stderr instead of stdout")
     private boolean stderr;
 
@@ -102,9 +108,10 @@ public final class BatchVerb extends AskingVerb {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
             description =
-                    "stop waiting for a dispatched run after this long without progress (default: ${DEFAULT-VALUE})")
+                    "stop waiting for a dispatched run after this long without progress (default: ${DEFAULT-VALUE}s)")
     private int timeoutSeconds = 60;
 
     public BatchVerb(Invocation invocation) {
@@ -119,6 +126,12 @@ public final class BatchVerb extends AskingVerb {
                     "'%s' is not a task index.".formatted(String.join(" ", arguments)),
                     "Run 'moor batch --help' for the available actions.");
         }
+        if (directory.isPresent() && (action != Action.outputs || !arguments.isEmpty())) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor batch %s'.".formatted(action),
+                    "--to saves the outputs of all tasks, and takes no index.",
+                    "Example: moor batch outputs sweep --to results");
+        }
         var jobs = new BatchJobs(master());
         var commands = new KindCommands(this, KindClient.at(master(), "batch"));
         id = id.map(commands::withoutPrefix);
@@ -128,7 +141,9 @@ public final class BatchVerb extends AskingVerb {
             case results -> results(jobs);
             case retry -> retry(commands.kind());
             case logs -> copy(jobs, stderr ? "stderr" : "stdout");
-            case outputs -> copy(jobs, TaskFiles.ARCHIVE);
+            case outputs ->
+                directory.ifPresentOrElse(
+                        to -> new SweepOutputs(this, jobs, id(), to).save(), () -> copy(jobs, TaskFiles.ARCHIVE));
             case cancel -> cancel(jobs);
             case dispatch -> dispatch(commands.kind());
             case stored -> stored();
@@ -259,7 +274,9 @@ public final class BatchVerb extends AskingVerb {
                 .map(Integer::valueOf)
                 .orElseThrow(() -> FailedException.usage(
                         "'moor batch %s' requires a task index.".formatted(action),
-                        "Files are read for one task at a time.",
+                        action == Action.outputs
+                                ? "Without --to DIR, it writes the outputs of one task."
+                                : "Files are read for one task at a time.",
                         "List the tasks with 'moor batch results %s'.".formatted(id())));
         var sandbox = jobs.sandbox(id(), wanted);
         if (action == Action.outputs && !sandbox.logPrefix().isEmpty()) {

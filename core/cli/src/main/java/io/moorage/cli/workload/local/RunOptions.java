@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.local;
 
+import io.moorage.cli.command.FlagUnits;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.cli.client.FailedException;
@@ -20,7 +21,11 @@ final class RunOptions {
     @Option(names = "--cpus", paramLabel = "N", description = "CPUs (default: ${DEFAULT-VALUE})")
     private double cpus = 1;
 
-    @Option(names = "--mem", paramLabel = "MB", description = "memory (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--mem",
+            paramLabel = "SIZE",
+            converter = FlagUnits.WholeMib.class,
+            description = "memory, such as 2GiB (default: ${DEFAULT-VALUE}MiB)")
     private int mem = 128;
 
     @Option(names = "--gpus", paramLabel = "N", description = "GPUs, or a share of one such as 0.5")
@@ -46,7 +51,11 @@ final class RunOptions {
             description = "keep the image's user instead of the team's, in a network of its own")
     private boolean imageUser;
 
-    @Option(names = "--shm-size", paramLabel = "MB", description = "size of the image's /dev/shm (default: --mem)")
+    @Option(
+            names = "--shm-size",
+            paramLabel = "SIZE",
+            converter = FlagUnits.WholeMib.class,
+            description = "size of the image's /dev/shm (default: --mem)")
     private Optional<Integer> shmSize = Optional.empty();
 
     @Option(names = "--role", paramLabel = "ROLE", description = "run in this role")
@@ -72,13 +81,18 @@ final class RunOptions {
             description = "set an environment variable")
     private Map<String, String> environment = new TreeMap<>();
 
-    @Option(names = "--time-limit", paramLabel = "SECONDS", description = "kill the task after this long")
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
+            description = "kill the task after this long")
     private Optional<Integer> timeLimit = Optional.empty();
 
     @Option(
             names = "--unreachable-timeout",
-            paramLabel = "SECONDS",
-            description = "fail once the task's agent has been unreachable this long (default: ${DEFAULT-VALUE})")
+            paramLabel = "TIME",
+            converter = FlagUnits.Seconds.class,
+            description = "fail once the task's agent has been unreachable this long (default: ${DEFAULT-VALUE}s)")
     private int unreachableTimeoutSeconds = 300;
 
     @Option(
@@ -235,7 +249,7 @@ final class RunOptions {
             throw FailedException.usage(
                     "Invalid value for --shm-size: '%d'.".formatted(size),
                     "It must be at least 1, and needs --image.",
-                    "Example: --image pytorch/pytorch --mem 4096 --shm-size 1024");
+                    "Example: --image pytorch/pytorch --mem 4GiB --shm-size 1GiB");
         }
         job.withArray("/image/options").add("shm-size=" + size + "m");
     }
