@@ -7,7 +7,6 @@ import io.moorage.engine.registry.CommittedImage;
 import io.moorage.registry.LogEnd;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -101,8 +100,8 @@ public final class LastCommit implements AutoCloseable {
 
             @Override
             public Snapshot snapshot() {
-return image.snapshot();
-}
+                return image.snapshot();
+            }
 
             @Override
             public void readFrom(InputStream in) throws IOException {

@@ -1,6 +1,5 @@
 package io.moorage.registry;
 
-import org.jspecify.annotations.Nullable;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.engine.registry.CommittedImage;
@@ -24,6 +23,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Feeds committed commands to the image, the same way on every master and at every start. Ratis calls {@code initialize}
@@ -68,8 +68,8 @@ final class ImageStateMachine extends BaseStateMachine {
     private long configurationTerm;
     private volatile boolean broken;
 
-/** Ratis pauses this machine on another thread, so the lock guards this. */
-private @Nullable SnapshotWrite writing;
+    /** Ratis pauses this machine on another thread, so the lock guards this. */
+    private @Nullable SnapshotWrite writing;
 
     ImageStateMachine(ClusterId clusterId, CommittedImage image, long snapshotBytes, Events events) {
         this.clusterId = clusterId;
@@ -91,13 +91,13 @@ private @Nullable SnapshotWrite writing;
     public void close() throws IOException {
         var log = getServer().join().getDivision(getGroupId()).getRaftLog();
         RatisCacheEviction.of(log).close();
-finishSnapshot();
+        finishSnapshot();
     }
 
     /** The leader is about to install a snapshot here. */
     @Override
     public void pause() {
-finishSnapshot();
+        finishSnapshot();
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
@@ -193,44 +193,45 @@ finishSnapshot();
         return CompletableFuture.failedFuture(cause);
     }
 
-/**
- * No command is applied meanwhile, so a snapshot that takes long is completed in the background. Ratis learns of it, and purges
- * the log, in a later call.
- */
-@Override
-public synchronized long takeSnapshot() {
-var applied = getLastAppliedTermIndex();
-if (broken || applied.getIndex() < 0) {
-return RaftLog.INVALID_LOG_INDEX;
-}
-if (writing == null) {
-writing = new SnapshotWrite(snapshots, applied, lastCommand, image.snapshot());
-startCountingForNextSnapshot();
-if (!writing.awaitBriefly()) {
-writing.whenDone(events::snapshotDue);
-}
-}
-return writing.isDone() ? finishSnapshot() : RaftLog.INVALID_LOG_INDEX;
-}
+    /**
+     * No command is applied meanwhile, so a snapshot that takes long is completed in the background. Ratis learns of it, and purges
+     * the log, in a later call.
+     */
+    @Override
+    public synchronized long takeSnapshot() {
+        var applied = getLastAppliedTermIndex();
+        if (broken || applied.getIndex() < 0) {
+            return RaftLog.INVALID_LOG_INDEX;
+        }
+        if (writing == null) {
+            writing = new SnapshotWrite(snapshots, applied, lastCommand, image.snapshot());
+            startCountingForNextSnapshot();
+            if (!writing.awaitBriefly()) {
+                writing.whenDone(events::snapshotDue);
+            }
+        }
+        return writing.isDone() ? finishSnapshot() : RaftLog.INVALID_LOG_INDEX;
+    }
 
-/** Waits for the snapshot that is being written, if any, and returns its index. */
-private synchronized long finishSnapshot() {
-var write = writing;
-writing = null;
-if (write == null) {
-return RaftLog.INVALID_LOG_INDEX;
-}
-try {
-write.finish();
-return write.index();
-} catch (IOException e) {
-broken = true;
-events.broken(
-"Cannot write the registry snapshot at index %d: %s. Check disk space and health, then restart the master. No data was lost."
-.formatted(write.index(), e.getMessage()), e);
-return RaftLog.INVALID_LOG_INDEX;
-}
-}
+    /** Waits for the snapshot that is being written, if any, and returns its index. */
+    private synchronized long finishSnapshot() {
+        var write = writing;
+        writing = null;
+        if (write == null) {
+            return RaftLog.INVALID_LOG_INDEX;
+        }
+        try {
+            write.finish();
+            return write.index();
+        } catch (IOException e) {
+            broken = true;
+            events.broken(
+                    "Cannot write the registry snapshot at index %d: %s. Check disk space and health, then restart the master. No data was lost."
+                            .formatted(write.index(), e.getMessage()),
+                    e);
+            return RaftLog.INVALID_LOG_INDEX;
+        }
+    }
 
     @Override
     public StateMachineStorage getStateMachineStorage() {

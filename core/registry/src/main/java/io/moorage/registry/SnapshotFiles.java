@@ -51,7 +51,7 @@ final class SnapshotFiles {
     }
 
     /** Writes a snapshot under a temporary name, and returns its checksum. May be called on any thread. */
-MD5Hash write(TermIndex at, CommandId lastCommand, CommittedImage.Snapshot image) throws IOException {
+    MD5Hash write(TermIndex at, CommandId lastCommand, CommittedImage.Snapshot image) throws IOException {
         var md5 = MD5FileUtil.newMD5();
         try (var sink = new FileOutputStream(temporary(at).toFile());
                 var out = new DataOutputStream(
@@ -65,11 +65,11 @@ MD5Hash write(TermIndex at, CommandId lastCommand, CommittedImage.Snapshot image
             sink.getFD().sync();
         }
         return MD5Hash.newInstance(md5.digest());
-}
+    }
 
-/** Makes a written snapshot the latest. */
-void keep(TermIndex at, MD5Hash hash) throws IOException {
-var file = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
+    /** Makes a written snapshot the latest. */
+    void keep(TermIndex at, MD5Hash hash) throws IOException {
+        var file = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
         MD5FileUtil.saveMD5File(file.toFile(), hash);
         Files.move(temporary(at), file, StandardCopyOption.ATOMIC_MOVE);
         Directories.force(dir);
@@ -77,10 +77,10 @@ var file = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
     }
 
     private Path temporary(TermIndex at) {
-return Path.of(storage.getSnapshotFile(at.getTerm(), at.getIndex()) + ".tmp");
-}
+        return Path.of(storage.getSnapshotFile(at.getTerm(), at.getIndex()) + ".tmp");
+    }
 
-/** The id of the last command in it. */
+    /** The id of the last command in it. */
     CommandId read(SingleFileSnapshotInfo snapshot, CommittedImage image) throws IOException {
         var file = snapshot.getFile().getPath();
         verify(file, snapshot.getFile().getFileDigest());

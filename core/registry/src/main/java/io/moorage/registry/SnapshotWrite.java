@@ -20,13 +20,15 @@ final class SnapshotWrite {
     SnapshotWrite(SnapshotFiles files, TermIndex at, CommandId lastCommand, CommittedImage.Snapshot image) {
         this.files = files;
         this.at = at;
-        written = CompletableFuture.supplyAsync(() -> {
-            try {
-                return files.write(at, lastCommand, image);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }, Thread.ofPlatform().daemon().name("registry-snapshot")::start);
+        written = CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return files.write(at, lastCommand, image);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                Thread.ofPlatform().daemon().name("registry-snapshot")::start);
     }
 
     long index() {
@@ -39,7 +41,9 @@ final class SnapshotWrite {
 
     /** Returns whether the write ended within the time that commits may wait. */
     boolean awaitBriefly() {
-        return written.handle((hash, error) -> true).completeOnTimeout(false, BRIEF_MILLIS, TimeUnit.MILLISECONDS).join();
+        return written.handle((hash, error) -> true)
+                .completeOnTimeout(false, BRIEF_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     void whenDone(Runnable action) {

@@ -1,7 +1,5 @@
 package io.moorage.server;
 
-import picocli.CommandLine.Model.OptionSpec;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
@@ -12,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.Model.OptionSpec;
 
 class HelpTest {
     @TempDir

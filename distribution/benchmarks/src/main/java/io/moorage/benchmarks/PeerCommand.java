@@ -117,7 +117,10 @@ final class PeerCommand implements Callable<Integer> {
         for (var name : KubernetesBenchmark.PROGRAMS) {
             executables.put(
                     name,
-                    onPath(name, "Kubernetes", "Install kubernetes-server, etcd and openssl, for example from conda-forge."));
+                    onPath(
+                            name,
+                            "Kubernetes",
+                            "Install kubernetes-server, etcd and openssl, for example from conda-forge."));
         }
         return inNamespace((folder, report) -> {
             report.put("nodes", nodes);
@@ -163,7 +166,9 @@ final class PeerCommand implements Callable<Integer> {
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst()
                 .orElseThrow(() -> FailedException.refused(
-                        "Cannot compare with %s.".formatted(system), "There is no '%s' on PATH.".formatted(program), fix))
+                        "Cannot compare with %s.".formatted(system),
+                        "There is no '%s' on PATH.".formatted(program),
+                        fix))
                 .toString();
     }
 

@@ -43,7 +43,8 @@ class LargeServiceNamesTest {
             var sandbox = cluster.sandbox(
                     cluster.services().awaitRunning("/client", 1).first());
             awaitInstances(cluster, sandbox.resolve("peers"), 6);
-            cluster.await("only the file's service is whole", () -> routed(cluster).equals(List.of(4L, 4L, 6L)));
+            cluster.await(
+                    "only the file's service is whole", () -> routed(cluster).equals(List.of(4L, 4L, 6L)));
 
             // when a task connects, then it reaches all instances
             var used = Files.createFile(sandbox.resolve("used"));

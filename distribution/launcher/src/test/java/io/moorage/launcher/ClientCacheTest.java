@@ -1,19 +1,19 @@
 package io.moorage.launcher;
 
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import java.time.Instant;
-import java.nio.file.attribute.FileTime;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -181,7 +181,8 @@ class ClientCacheTest {
                 Files.createSymbolicLink(folder.resolve("prefix/lib/moorage/current"), archive.root())
                         .resolve("moor"));
         // This field counts the page faults of the children that the process has waited for, and survives an exec.
-        var java = "#!/bin/sh\nread -r stat </proc/$$/stat\necho \"$*\"\nset -- ${stat##*) }\necho \"faults of children: $9\"\n";
+        var java =
+                "#!/bin/sh\nread -r stat </proc/$$/stat\necho \"$*\"\nset -- ${stat##*) }\necho \"faults of children: $9\"\n";
         Files.writeString(jdk.resolve("bin/java"), java);
         archive.write("runtime/bin/java", java);
 

@@ -222,7 +222,11 @@ class MoorTest {
         // then
         assertThat(small.output()).contains("-XX:+UseG1GC", "-XX:TieredStopAtLevel=1");
         assertThat(large.output()).contains("-XX:+UseG1GC").doesNotContain("Tier");
-assertThat(moor.tool("nproc", "echo 2").run(Map.of("MOOR_JAVA_OPTS", "-Xmx12g"), "master").output()).contains("-Xmx12g").doesNotContain("Tier");
+        assertThat(moor.tool("nproc", "echo 2")
+                        .run(Map.of("MOOR_JAVA_OPTS", "-Xmx12g"), "master")
+                        .output())
+                .contains("-Xmx12g")
+                .doesNotContain("Tier");
     }
 
     @Test

@@ -83,8 +83,10 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
 
     @Override
     public Scheduler create(Start start) {
-        int instancesMax = Optional.ofNullable(start.config().get("master_tasks_max")).map(Integer::valueOf).orElse(Integer.MAX_VALUE);
-var defaults = new ServiceDefaults(volumeRetention, deleteKeepsVolumes, Packing.of(start), instancesMax);
+        int instancesMax = Optional.ofNullable(start.config().get("master_tasks_max"))
+                .map(Integer::valueOf)
+                .orElse(Integer.MAX_VALUE);
+        var defaults = new ServiceDefaults(volumeRetention, deleteKeepsVolumes, Packing.of(start), instancesMax);
         return new ServiceScheduler(start, describe().framework(), defaultNetwork, defaults);
     }
 

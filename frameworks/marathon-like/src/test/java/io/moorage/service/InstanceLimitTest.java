@@ -33,7 +33,10 @@ class InstanceLimitTest {
     }
 
     private int put(String id, String role, int instances) {
-        return host.request("PUT", "/v2/apps/%s?force=true".formatted(id),
-                "{'cmd':'run','ports':[],'role':'%s','instances':%d}".formatted(role, instances)).status();
+        return host.request(
+                        "PUT",
+                        "/v2/apps/%s?force=true".formatted(id),
+                        "{'cmd':'run','ports':[],'role':'%s','instances':%d}".formatted(role, instances))
+                .status();
     }
 }

@@ -115,22 +115,22 @@ class RoundLimitTest {
     }
 
     @Test
-void shouldWaitForTheStatusOfAStagingInstanceAfterALongOutage() {
-var host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
-host.addAgent("a", 100);
-create(host, "web", 1);
-host.offer();
-host.advance(Duration.ofMinutes(5).minusSeconds(1));
+    void shouldWaitForTheStatusOfAStagingInstanceAfterALongOutage() {
+        var host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
+        host.addAgent("a", 100);
+        create(host, "web", 1);
+        host.offer();
+        host.advance(Duration.ofMinutes(5).minusSeconds(1));
 
-host.restart();
-host.advance(Duration.ofSeconds(59));
-assertThat(host.tasks()).noneMatch(task -> task.killWanted());
+        host.restart();
+        host.advance(Duration.ofSeconds(59));
+        assertThat(host.tasks()).noneMatch(task -> task.killWanted());
 
-host.advance(Duration.ofSeconds(2));
-assertThat(host.tasks()).anyMatch(task -> task.killWanted());
-}
+        host.advance(Duration.ofSeconds(2));
+        assertThat(host.tasks()).anyMatch(task -> task.killWanted());
+    }
 
-private static void create(SchedulerHost host, String id, int instances) {
+    private static void create(SchedulerHost host, String id, int instances) {
         host.request(
                 "POST",
                 "/v2/apps",

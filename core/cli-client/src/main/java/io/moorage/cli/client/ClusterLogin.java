@@ -62,7 +62,8 @@ record ClusterLogin(String cluster, Authorities pinned, List<MasterAddress> mast
                 ? tls.stream()
                         .flatMap(address -> known.clusterOf(address).stream())
                         .findFirst()
-                        .map(cluster -> failOver(cluster, tls, others(known, cluster), authorities.only(cluster), prober))
+                        .map(cluster ->
+                                failOver(cluster, tls, others(known, cluster), authorities.only(cluster), prober))
                 : Optional.empty();
     }
 

@@ -1,10 +1,10 @@
 package io.moorage.cli.client;
 
-import java.util.Comparator;
 import io.moorage.protocol.api.MembershipApi;
 import io.moorage.zookeeper.ZooKeeperAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -37,7 +37,9 @@ public final class FlagUnits {
     public static final class Mib implements ITypeConverter<Double> {
         @Override
         public Double convert(String text) {
-            return number(text).or(() -> Units.mib(text)).orElseThrow(() -> invalid(text, "a size such as 512MiB or 2GiB"));
+            return number(text)
+                    .or(() -> Units.mib(text))
+                    .orElseThrow(() -> invalid(text, "a size such as 512MiB or 2GiB"));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.moorage.cli.agents;
 
-import io.moorage.cli.command.FlagUnits;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -8,6 +7,7 @@ import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Words;

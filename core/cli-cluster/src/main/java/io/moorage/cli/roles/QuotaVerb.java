@@ -1,8 +1,8 @@
 package io.moorage.cli.roles;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.text.Table;
 import io.moorage.protocol.api.RoleApi;
 import java.util.LinkedHashMap;

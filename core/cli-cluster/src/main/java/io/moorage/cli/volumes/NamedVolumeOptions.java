@@ -1,7 +1,7 @@
 package io.moorage.cli.volumes;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.volumes.named.NamedVolumeClient;
 import io.moorage.cli.volumes.named.NamedVolumeCommands;

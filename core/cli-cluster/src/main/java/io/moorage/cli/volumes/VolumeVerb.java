@@ -1,12 +1,12 @@
 package io.moorage.cli.volumes;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.agents.AgentResources;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.volumes.named.NamedVolumeClient;

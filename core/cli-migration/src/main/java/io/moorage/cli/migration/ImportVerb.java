@@ -1,10 +1,10 @@
 package io.moorage.cli.migration;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.migration.cutover.Direction;
 import io.moorage.cli.migration.cutover.JobMove;
 import io.moorage.cli.migration.cutover.Marathon;

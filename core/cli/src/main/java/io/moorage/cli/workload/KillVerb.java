@@ -14,7 +14,9 @@ import picocli.CommandLine.Parameters;
         name = "kill",
         description = "Kill a task, or all tasks of a workload. Tasks that should keep running are replaced.")
 public final class KillVerb extends AskingVerb {
-    @Parameters(paramLabel = "ID", description = "ID or KIND:ID of a workload, or the ID of a task of a service or engine")
+    @Parameters(
+            paramLabel = "ID",
+            description = "ID or KIND:ID of a workload, or the ID of a task of a service or engine")
     private String id = "";
 
     @Option(names = "--yes", description = "accept the consequence, if the kind names one")

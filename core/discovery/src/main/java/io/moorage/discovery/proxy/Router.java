@@ -71,9 +71,7 @@ interface Router {
             }
             var site = balancer.routes().byHost().get(host);
             if (site == null) {
-                throw new Rejection(
-                        404,
-                        "No service has this host name. Add it to a service's 'routes'.");
+                throw new Rejection(404, "No service has this host name. Add it to a service's 'routes'.");
             }
             boolean hasTls = site.hasTls() || certificates.hasAutomatic(host);
             if (tls.isPresent() && !hasTls) {

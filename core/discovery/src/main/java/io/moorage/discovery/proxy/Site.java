@@ -81,7 +81,6 @@ final class Site {
     }
 
     private static Rejection noRoute() {
-        return new Rejection(
-                404, "No service has this path. Check the services' 'routes'.");
+        return new Rejection(404, "No service has this path. Check the services' 'routes'.");
     }
 }

@@ -1,11 +1,11 @@
 package io.moorage.engine.allocation;
 
-import io.moorage.engine.state.LiveTask;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveTask;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -41,11 +41,12 @@ final class IndexCheck {
     private void agents() {
         var total = index.dimensions().vector(index.accounts().ofCluster());
         for (var agent : state.agents()) {
-            if (agent.endingTasks() != agent.tasks().values().stream().filter(LiveTask::ending).count()) {
-problems.add("'%s' counts %d ending tasks.".formatted(agent.id().value(), agent.endingTasks()));
-}
-int slot = index.agents().slot(agent.id());
-var offers = state.live().offers().all().stream()
+            if (agent.endingTasks()
+                    != agent.tasks().values().stream().filter(LiveTask::ending).count()) {
+                problems.add("'%s' counts %d ending tasks.".formatted(agent.id().value(), agent.endingTasks()));
+            }
+            int slot = index.agents().slot(agent.id());
+            var offers = state.live().offers().all().stream()
                     .filter(offer -> offer.agentId().equals(agent.id()))
                     .toList();
             if (!index.offersOf(state, agent.id()).equals(offers)) {

@@ -271,8 +271,10 @@ public final class AddressFeed {
                 ServiceChange.between(name, before, whole).ifPresent(change -> {
                     change.addTo(ofAll);
                     followed.put(name, change);
-                    followers.of(name).forEach(session -> due.computeIfAbsent(session, first -> new ArrayList<>())
-                            .add(name));
+                    followers
+                            .of(name)
+                            .forEach(session -> due.computeIfAbsent(session, first -> new ArrayList<>())
+                                    .add(name));
                 });
             }
         }

@@ -11,7 +11,7 @@ public interface CommittedImage {
     void apply(long index, Epoch epoch, byte[] command);
 
     /** Returns the image as it is now. Another thread may write that while further commands are applied. */
-Snapshot snapshot();
+    Snapshot snapshot();
 
     /** Replaces the image by one written before; refuses a newer version with a sentence. */
     void readFrom(InputStream in) throws IOException;
@@ -19,9 +19,9 @@ Snapshot snapshot();
     /** Back to the image of an empty log. */
     void clear();
 
-/** An image at one point of the log. */
-interface Snapshot {
-/** Writes the whole image, with its version first. */
-void writeTo(OutputStream out) throws IOException;
-}
+    /** An image at one point of the log. */
+    interface Snapshot {
+        /** Writes the whole image, with its version first. */
+        void writeTo(OutputStream out) throws IOException;
+    }
 }

@@ -1,6 +1,5 @@
 package io.moorage.engine.sharing;
 
-import java.util.stream.Stream;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.FaultDomain;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The agents, tasks, quotas and shares as one pass of the planner sees them. The costly parts are built on first use. */
@@ -101,8 +101,10 @@ final class ClusterSnapshot {
         axes = new Axes(agents);
         var free = axes.zero();
         var most = axes.zero();
-var withStopRequests = Stream.concat(view.decided().killIntents().keySet().stream(), asked.stream())
-.flatMap(key -> view.task(key).stream()).map(LiveTask::agentId).collect(Collectors.toSet());
+        var withStopRequests = Stream.concat(view.decided().killIntents().keySet().stream(), asked.stream())
+                .flatMap(key -> view.task(key).stream())
+                .map(LiveTask::agentId)
+                .collect(Collectors.toSet());
         for (var agent : agents) {
             var taken = unavailable.apply(agent);
             var space = new AgentSpace(agent, spaces.size(), agent.unused().minusUpTo(taken), axes);
@@ -121,8 +123,8 @@ var withStopRequests = Stream.concat(view.decided().killIntents().keySet().strea
             most = Vectors.plus(most, Vectors.minus(axes.regular(agent.unused()), most));
             tasks += agent.tasks().size();
             if (agent.endingTasks() > 0 || withStopRequests.contains(agent.id()) || !brokenGroups.isEmpty()) {
-agent.tasks().values().stream().filter(this::isLeaving).forEach(task -> addLeaving(task, space));
-}
+                agent.tasks().values().stream().filter(this::isLeaving).forEach(task -> addLeaving(task, space));
+            }
         }
         inAgentOrder = List.copyOf(spaces);
         mostFree = most;

@@ -6,7 +6,6 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
-import io.moorage.api.TaskState;
 import io.moorage.api.demand.ElasticTasks;
 import io.moorage.api.demand.ReleaseRequest;
 import io.moorage.api.demand.SharingLabels;
@@ -187,7 +186,8 @@ final class Releases {
     }
 
     static boolean isStopping(View view, LiveTask task) {
-        return task.ending() || (!view.decided().killIntents().isEmpty()
+        return task.ending()
+                || (!view.decided().killIntents().isEmpty()
                         && view.decided().killIntents().containsKey(task.key()));
     }
 

@@ -1,6 +1,5 @@
 package io.moorage.engine.state;
 
-import java.util.Collection;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
@@ -13,6 +12,7 @@ import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.volume.AgentVolumes;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public record LiveAgent(
         Optional<Instant> disconnectedAt,
         long agentVersion,
         PMap<TaskKey, LiveTask> tasks,
- int endingTasks,
+        int endingTasks,
         PMap<ExecutorKey, RunningExecutor> executors,
         Resources used,
         ReclaimEstimate estimate,
@@ -135,7 +135,7 @@ public record LiveAgent(
                         .toList();
     }
 
-static int countEnding(Collection<LiveTask> tasks) {
-return (int) tasks.stream().filter(LiveTask::ending).count();
-}
+    static int countEnding(Collection<LiveTask> tasks) {
+        return (int) tasks.stream().filter(LiveTask::ending).count();
+    }
 }

@@ -66,7 +66,11 @@ final class LiveDraft {
                 change.session(),
                 Optional.empty(),
                 change.agentVersion(),
-                HashTreePMap.empty(), 0, HashTreePMap.empty(), Resources.NONE, ReclaimEstimate.UNREPORTED,
+                HashTreePMap.empty(),
+                0,
+                HashTreePMap.empty(),
+                Resources.NONE,
+                ReclaimEstimate.UNREPORTED,
                 disk,
                 Optional.empty(),
                 0));
@@ -168,7 +172,7 @@ final class LiveDraft {
         AgentInfo info;
         Optional<Instant> disconnectedAt;
         private PMap<TaskKey, LiveTask> tasks;
-private int endingTasks;
+        private int endingTasks;
         PMap<ExecutorKey, RunningExecutor> executors;
         Resources used;
         ReclaimEstimate estimate;
@@ -181,7 +185,7 @@ private int endingTasks;
             info = agent.info();
             disconnectedAt = agent.disconnectedAt();
             tasks = agent.tasks();
-endingTasks = agent.endingTasks();
+            endingTasks = agent.endingTasks();
             executors = agent.executors();
             used = agent.used();
             estimate = agent.estimate();
@@ -191,19 +195,23 @@ endingTasks = agent.endingTasks();
         }
 
         void setTask(TaskKey key, Optional<LiveTask> task) {
-var before = tasks.get(key);
-endingTasks += (task.filter(LiveTask::ending).isPresent() ? 1 : 0) - (before != null && before.ending() ? 1 : 0);
-tasks = task.isPresent() ? tasks.plus(key, task.get()) : tasks.minus(key);
-}
+            var before = tasks.get(key);
+            endingTasks +=
+                    (task.filter(LiveTask::ending).isPresent() ? 1 : 0) - (before != null && before.ending() ? 1 : 0);
+            tasks = task.isPresent() ? tasks.plus(key, task.get()) : tasks.minus(key);
+        }
 
-LiveAgent build() {
+        LiveAgent build() {
             return new LiveAgent(
                     agent.id(),
                     agent.slot(),
                     info,
                     agent.session(),
                     disconnectedAt,
-                    agent.agentVersion(), tasks, endingTasks, executors,
+                    agent.agentVersion(),
+                    tasks,
+                    endingTasks,
+                    executors,
                     used,
                     estimate,
                     disk,

@@ -39,11 +39,11 @@ public record LiveTask(
     }
 
     /** Returns whether its agent is killing it, or it has terminated. */
-public boolean ending() {
-return latest.terminal() || latest == TaskState.TASK_KILLING;
-}
+    public boolean ending() {
+        return latest.terminal() || latest == TaskState.TASK_KILLING;
+    }
 
-/** Returns whether the task only serves the agent's other tasks, as a log shipper does. */
+    /** Returns whether the task only serves the agent's other tasks, as a log shipper does. */
     public boolean auxiliary() {
         return "true".equals(info.labels().get(DrainConfig.LAST_LABEL));
     }

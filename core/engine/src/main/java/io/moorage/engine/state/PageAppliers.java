@@ -307,7 +307,10 @@ public final class PageAppliers {
                 agent.info(),
                 agent.session(),
                 agent.disconnectedAt(),
-                agent.agentVersion(), tasks, LiveAgent.countEnding(agent.tasks()), HashTreePMap.from(agent.executors().stream()
+                agent.agentVersion(),
+                tasks,
+                LiveAgent.countEnding(agent.tasks()),
+                HashTreePMap.from(agent.executors().stream()
                         .collect(Collectors.toMap(RunningExecutor::key, executor -> executor))),
                 agent.used(),
                 agent.estimate().orElse(ReclaimEstimate.UNREPORTED),

@@ -188,7 +188,9 @@ public final class VisibleStateApplier {
                 agent.info().with(seen(agent.info().resources())),
                 agent.session(),
                 agent.disconnectedAt(),
-                agent.agentVersion(), tasks, LiveAgent.countEnding(tasks.values()),
+                agent.agentVersion(),
+                tasks,
+                LiveAgent.countEnding(tasks.values()),
                 agent.executors()
                         .minusAll(agent.executors().entrySet().stream()
                                 .filter(entry -> !visible(

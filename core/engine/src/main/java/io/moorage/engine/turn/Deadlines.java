@@ -1,6 +1,5 @@
 package io.moorage.engine.turn;
 
-import java.util.HashSet;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.engine.EngineConfig;
@@ -80,6 +79,7 @@ import io.moorage.link.LinkProtocol;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -91,12 +91,12 @@ import java.util.function.Predicate;
 /** What is due when. Follows from changes; entries whose reason is gone stay until their time and are then found to be void. */
 final class Deadlines {
     /** While at least so many agents are awaited after a failover, and others keep registering, they are probably in the queue. */
-private static final int QUEUED_MIN = 100;
+    private static final int QUEUED_MIN = 100;
 
-private static final int PROGRESS_MIN = 10;
-private static final Duration QUEUE_EXTENSION = Duration.ofSeconds(15);
+    private static final int PROGRESS_MIN = 10;
+    private static final Duration QUEUE_EXTENSION = Duration.ofSeconds(15);
 
-private final EngineConfig config;
+    private final EngineConfig config;
     private final PriorityQueue<Entry> entries = new PriorityQueue<>();
     private final Map<FrameworkId, Instant> newestFilterEnd = new HashMap<>();
     private final UnreachableAgents unreachable;
@@ -106,8 +106,8 @@ private final EngineConfig config;
     private final Map<Deadline, Long> newest = new HashMap<>();
 
     private final Set<AgentId> awaited = new HashSet<>();
-private int returned;
-private long order;
+    private int returned;
+    private long order;
 
     private record Entry(Instant at, long order, Deadline deadline) implements Comparable<Entry> {
         @Override
@@ -213,9 +213,9 @@ private long order;
     private void follow(LiveChange change) {
         switch (change) {
             case EpochStarted started -> {
-awaited.addAll(started.awaited().keySet());
-started.awaited().forEach((agentId, until) -> add(until, new Deadline.AgentReturn(agentId)));
-}
+                awaited.addAll(started.awaited().keySet());
+                started.awaited().forEach((agentId, until) -> add(until, new Deadline.AgentReturn(agentId)));
+            }
             case AgentDisconnected disconnected ->
                 add(disconnected.at().plus(config.agentAwayMax()), new Deadline.AgentReturn(disconnected.agentId()));
             case OffersMade made ->
@@ -323,14 +323,14 @@ started.awaited().forEach((agentId, until) -> add(until, new Deadline.AgentRetur
         due.addAll(operations.due(now));
         for (var entry = entries.peek(); entry != null && !entry.at().isAfter(now); entry = entries.peek()) {
             if (entry.deadline() instanceof Deadline.AgentReturn(var agentId) && awaited.contains(agentId)) {
-if (awaited.size() >= QUEUED_MIN && returned >= PROGRESS_MIN) {
-returned = 0;
-extendReturns(Duration.between(entry.at(), now).plus(QUEUE_EXTENSION));
-continue;
-}
-awaited.remove(agentId);
-}
-if (!givesUp(entry.deadline()) || newest.remove(entry.deadline(), entry.order())) {
+                if (awaited.size() >= QUEUED_MIN && returned >= PROGRESS_MIN) {
+                    returned = 0;
+                    extendReturns(Duration.between(entry.at(), now).plus(QUEUE_EXTENSION));
+                    continue;
+                }
+                awaited.remove(agentId);
+            }
+            if (!givesUp(entry.deadline()) || newest.remove(entry.deadline(), entry.order())) {
                 due.add(entry.deadline());
             }
             entries.poll();

@@ -9,7 +9,6 @@ import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.WantedPlugin;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,9 +64,9 @@ public final class DecidedImage implements CommittedImage {
 
     @Override
     public Snapshot snapshot() {
-var now = decided;
-return out -> CommandFraming.write(SnapshotChunks.split(changesOf(now)), codec::encode, out);
-}
+        var now = decided;
+        return out -> CommandFraming.write(SnapshotChunks.split(changesOf(now)), codec::encode, out);
+    }
 
     @Override
     public void readFrom(InputStream in) throws IOException {

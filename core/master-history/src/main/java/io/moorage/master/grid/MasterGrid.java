@@ -1,6 +1,5 @@
 package io.moorage.master.grid;
 
-import java.util.function.BooleanSupplier;
 import io.moorage.api.retry.BackoffPolicy;
 import io.moorage.codec.CodecException;
 import io.moorage.engine.turn.Released;
@@ -28,6 +27,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -59,9 +59,9 @@ public final class MasterGrid implements AutoCloseable {
     static final Duration BEHIND_APART = Duration.ofSeconds(1);
 
     /** More changes than this in one write are a burst. */
-private static final int UNREAD_WEIGHT_MAX = 250;
+    private static final int UNREAD_WEIGHT_MAX = 250;
 
-private final Optional<GridStarter> starter;
+    private final Optional<GridStarter> starter;
     private final RingBounds bounds;
     private final Attachment.Source attachments;
     private final LongSupplier nanoTime;
@@ -69,7 +69,7 @@ private final Optional<GridStarter> starter;
     private final ScheduledThreadPoolExecutor thread;
     private volatile Phase phase;
     private volatile boolean alone;
-private volatile BooleanSupplier streamsOpen = () -> true;
+    private volatile BooleanSupplier streamsOpen = () -> true;
     private volatile String reason = "";
     private volatile long writtenNanos = System.nanoTime();
 
@@ -79,7 +79,7 @@ private volatile BooleanSupplier streamsOpen = () -> true;
     private @Nullable Handed newest;
     private @Nullable FollowerCopy follower;
     private boolean skipped;
-private long followedTerm;
+    private long followedTerm;
     private long behindNanos;
     private final StallDetector stalls = new StallDetector();
     private Duration retry = RETRY.first();
@@ -107,11 +107,11 @@ private long followedTerm;
     }
 
     /** Lets a single master leave bursts out of its ring while no event stream is open. A stream that resumes then gets a new snapshot. */
-public void skipBurstsUnless(BooleanSupplier anyStreamOpen) {
-streamsOpen = anyStreamOpen;
-}
+    public void skipBurstsUnless(BooleanSupplier anyStreamOpen) {
+        streamsOpen = anyStreamOpen;
+    }
 
-/** On the loop: a turn is released. */
+    /** On the loop: a turn is released. */
     public void released(long term, long commandBefore, Released released) {
         if (phase == Phase.OFF) {
             return;
@@ -236,13 +236,15 @@ streamsOpen = anyStreamOpen;
         }
         writtenNanos = System.nanoTime();
         var taken = handover.take();
-if (alone && !streamsOpen.getAsBoolean() && taken.turns().stream().mapToInt(Handed::weight).sum() > UNREAD_WEIGHT_MAX) {
-newest = taken.turns().getLast();
-skipped = true;
-return;
-}
-boolean lost = taken.lost() || skipped;
-skipped &= taken.turns().isEmpty();
+        if (alone
+                && !streamsOpen.getAsBoolean()
+                && taken.turns().stream().mapToInt(Handed::weight).sum() > UNREAD_WEIGHT_MAX) {
+            newest = taken.turns().getLast();
+            skipped = true;
+            return;
+        }
+        boolean lost = taken.lost() || skipped;
+        skipped &= taken.turns().isEmpty();
         var same = new ArrayList<Handed>();
         for (var handed : taken.turns()) {
             if (handed.term() < followedTerm) {

@@ -65,7 +65,7 @@ public final class StateReplication implements FollowerCopy.Listener, Feature {
                 limits.ring(),
                 cut -> HistoryPages.of(clusterHistory, cut));
         grid.skipBurstsUnless(() -> events.followers() > 0);
-reads = new StandbyReads(vertx, peers, loop, events);
+        reads = new StandbyReads(vertx, peers, loop, events);
     }
 
     public EventRing events() {

@@ -1,7 +1,5 @@
 package io.moorage.master.taskhistory;
 
-import java.util.stream.Collectors;
-import java.time.Duration;
 import io.moorage.api.AgentId;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskInfo;
@@ -18,6 +16,7 @@ import io.moorage.master.history.OperatorEvent;
 import io.moorage.master.usage.UsageKey;
 import io.moorage.protocol.api.HistoryApi.CapacityChange;
 import io.moorage.protocol.api.TaskApi.MeasuredAmounts;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** Follows the leader's turns and collects what the history has not stored yet. Thread-safe; does no I/O. */
 public final class HistoryRecorder {
@@ -40,8 +40,8 @@ public final class HistoryRecorder {
     private static final double PEAK_STEP = 1.2;
 
     private static final int BURST_MIN = 200;
-private static final Duration START_WAIT = Duration.ofSeconds(5);
-private static final double MIB = 1 << 20;
+    private static final Duration START_WAIT = Duration.ofSeconds(5);
+    private static final double MIB = 1 << 20;
 
     private final InstantSource clock;
     private final BooleanSupplier enabled;
@@ -161,21 +161,24 @@ private static final double MIB = 1 << 20;
     }
 
     /**
- * Like {@link #drain}, but in a burst it leaves the new tasks that have not started, so that most are written once instead of twice.
- * If this leader dies first, the next one records them.
- */
-synchronized Batch drainSettled() {
-var batch = drain();
-if (batch.tasks().size() < BURST_MIN) {
-return batch;
-}
-var since = now().minus(START_WAIT);
-var starting = batch.tasks().stream().collect(Collectors.partitioningBy(task -> task.startedAt().isEmpty() && task.end().isEmpty() && task.launch().at().isAfter(since)));
-starting.getOrDefault(true, List.of()).forEach(this::mark);
-return new Batch(starting.getOrDefault(false, List.of()), batch.capacity(), batch.dropped());
-}
+     * Like {@link #drain}, but in a burst it leaves the new tasks that have not started, so that most are written once instead of twice.
+     * If this leader dies first, the next one records them.
+     */
+    synchronized Batch drainSettled() {
+        var batch = drain();
+        if (batch.tasks().size() < BURST_MIN) {
+            return batch;
+        }
+        var since = now().minus(START_WAIT);
+        var starting = batch.tasks().stream()
+                .collect(Collectors.partitioningBy(task -> task.startedAt().isEmpty()
+                        && task.end().isEmpty()
+                        && task.launch().at().isAfter(since)));
+        starting.getOrDefault(true, List.of()).forEach(this::mark);
+        return new Batch(starting.getOrDefault(false, List.of()), batch.capacity(), batch.dropped());
+    }
 
-synchronized Batch drain() {
+    synchronized Batch drain() {
         var batch = new Batch(changed.values(), capacity, dropped);
         changed = new IdentityHashMap<>();
         capacity = new ArrayList<>();

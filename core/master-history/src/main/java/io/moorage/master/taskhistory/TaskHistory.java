@@ -129,7 +129,7 @@ public final class TaskHistory implements AutoCloseable {
 
     /** An agent can have several backlogs while the disk is full. */
     public List<Backlog> backlogs() throws IOException {
-flushIfPossible(recorder::drainSettled);
+        flushIfPossible(recorder::drainSettled);
         var backlogs = new ArrayList<>(unwritten.backlogs());
         backlogs.addAll(database.read(db -> db.query(
                 "SELECT agent, count(*), min(ended), max(ended) FROM entries WHERE pending GROUP BY agent",
@@ -225,12 +225,12 @@ flushIfPossible(recorder::drainSettled);
     }
 
     private void flushIfPossible() {
-flushIfPossible(recorder::drain);
-}
+        flushIfPossible(recorder::drain);
+    }
 
-private void flushIfPossible(Supplier<HistoryRecorder.Batch> changes) {
-try {
-flush(changes);
+    private void flushIfPossible(Supplier<HistoryRecorder.Batch> changes) {
+        try {
+            flush(changes);
         } catch (IOException e) {
             LOG.debug("Reading the task history without its latest records.", e);
         }
@@ -243,7 +243,7 @@ flush(changes);
     void flushOr(Runnable handOver) throws IOException {
         try {
             flush(recorder::drainSettled);
-handedOver = false;
+            handedOver = false;
         } catch (IOException e) {
             if (!handedOver && recorder.leads() && unwritten.anyCopied()) {
                 handedOver = true;
@@ -256,12 +256,12 @@ handedOver = false;
     }
 
     void flush() throws IOException {
-flush(recorder::drain);
-}
+        flush(recorder::drain);
+    }
 
-private void flush(Supplier<HistoryRecorder.Batch> changes) throws IOException {
-synchronized (writing) {
-var batch = changes.get();
+    private void flush(Supplier<HistoryRecorder.Batch> changes) throws IOException {
+        synchronized (writing) {
+            var batch = changes.get();
             var earlier = unwritten.all();
             if (batch.tasks().isEmpty() && batch.capacity().isEmpty() && earlier.isEmpty()) {
                 return;

@@ -1,6 +1,5 @@
 package io.moorage.master.grid;
 
-import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.engine.state.ClusterState;
@@ -28,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class MasterGridTest {
@@ -59,30 +59,30 @@ class MasterGridTest {
     }
 
     @Test
-void shouldLeaveABurstOutOfTheRingOfASingleMasterOnlyWithoutStreams() {
-for (boolean streams : List.of(true, false)) {
-GridStarter starter = (thread, onEnd) -> new LocalGrid(8, thread);
-try (var grid = new MasterGrid(Optional.of(starter), RingBounds.DEFAULT, Attachment.Source.NONE)) {
-grid.skipBurstsUnless(() -> streams);
-LongStream.rangeClosed(1, 1_000).forEach(number -> grid.released(1, 0, turn(number)));
-grid.start();
-Await.eventually("the grid runs", () -> grid.status().join().phase() == Phase.RUNNING);
-grid.released(1, 0, turn(1_001));
-Await.eventually("the last turn is in the ring", () -> holdsTurnAfter(grid, 1_000));
+    void shouldLeaveABurstOutOfTheRingOfASingleMasterOnlyWithoutStreams() {
+        for (boolean streams : List.of(true, false)) {
+            GridStarter starter = (thread, onEnd) -> new LocalGrid(8, thread);
+            try (var grid = new MasterGrid(Optional.of(starter), RingBounds.DEFAULT, Attachment.Source.NONE)) {
+                grid.skipBurstsUnless(() -> streams);
+                LongStream.rangeClosed(1, 1_000).forEach(number -> grid.released(1, 0, turn(number)));
+                grid.start();
+                Await.eventually("the grid runs", () -> grid.status().join().phase() == Phase.RUNNING);
+                grid.released(1, 0, turn(1_001));
+                Await.eventually("the last turn is in the ring", () -> holdsTurnAfter(grid, 1_000));
 
-assertThat(holdsTurnAfter(grid, 999)).isEqualTo(streams);
-}
-}
-}
+                assertThat(holdsTurnAfter(grid, 999)).isEqualTo(streams);
+            }
+        }
+    }
 
-private static boolean holdsTurnAfter(MasterGrid grid, long turn) {
-var read = new CompletableFuture<List<RingEntry>>();
-grid.entriesAfter(1, turn, read::complete);
-return !read.join().isEmpty();
-}
+    private static boolean holdsTurnAfter(MasterGrid grid, long turn) {
+        var read = new CompletableFuture<List<RingEntry>>();
+        grid.entriesAfter(1, turn, read::complete);
+        return !read.join().isEmpty();
+    }
 
-@Test
-void shouldSayThatAStartBrokeAndNotGoOnStarting() {
+    @Test
+    void shouldSayThatAStartBrokeAndNotGoOnStarting() {
         // given
         GridStarter starter = (thread, onEnd) -> {
             throw new NoClassDefFoundError("com/example/Missing");

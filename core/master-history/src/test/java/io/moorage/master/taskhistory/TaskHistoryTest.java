@@ -99,24 +99,26 @@ class TaskHistoryTest {
     }
 
     @Test
-void shouldWriteTheTasksOfABurstWhenTheyStartOrAfterAWaitOrForAReader() throws IOException {
-var tasks = IntStream.range(0, 250).mapToObj(i -> launch("t" + i, info -> info.resources(Resources.of(0.001, 1, 0)))).toList();
-report(tasks.getFirst(), TASK_RUNNING);
+    void shouldWriteTheTasksOfABurstWhenTheyStartOrAfterAWaitOrForAReader() throws IOException {
+        var tasks = IntStream.range(0, 250)
+                .mapToObj(i -> launch("t" + i, info -> info.resources(Resources.of(0.001, 1, 0))))
+                .toList();
+        report(tasks.getFirst(), TASK_RUNNING);
 
-assertThat(history.recorder().drainSettled().tasks()).hasSize(1);
-scene.advance(Duration.ofSeconds(4));
-assertThat(history.recorder().drainSettled().tasks()).isEmpty();
-scene.advance(Duration.ofSeconds(1));
-var late = history.recorder().drainSettled();
-assertThat(late.tasks()).hasSize(249);
+        assertThat(history.recorder().drainSettled().tasks()).hasSize(1);
+        scene.advance(Duration.ofSeconds(4));
+        assertThat(history.recorder().drainSettled().tasks()).isEmpty();
+        scene.advance(Duration.ofSeconds(1));
+        var late = history.recorder().drainSettled();
+        assertThat(late.tasks()).hasSize(249);
 
-history.recorder().restore(late);
-launch("new", info -> info.resources(Resources.of(0.001, 1, 0)));
-assertThat(list(ALL)).hasSize(250);
-}
+        history.recorder().restore(late);
+        launch("new", info -> info.resources(Resources.of(0.001, 1, 0)));
+        assertThat(list(ALL)).hasSize(250);
+    }
 
-@Test
-void shouldRecordWhatATaskRequestedUsedAndHowItEnded() throws IOException {
+    @Test
+    void shouldRecordWhatATaskRequestedUsedAndHowItEnded() throws IOException {
         var submission = new TaskSubmission(
                 Optional.of(Scene.BEGIN.minusSeconds(5)),
                 List.of("rack:IS:a"),

@@ -49,7 +49,11 @@ record ChangeRow(Instant at, Notice notice, String agent, String kind, String wo
             var agent = row.place().agentId();
             var update = row.update().orElseThrow();
             rows.add(new ChangeRow(
-                    update.timestamp(), text.update(row.key(), agent, update), agent.value(), row.kind(), row.workload()));
+                    update.timestamp(),
+                    text.update(row.key(), agent, update),
+                    agent.value(),
+                    row.kind(),
+                    row.workload()));
         });
         for (var row : workloads) {
             for (var event : row.events()) {

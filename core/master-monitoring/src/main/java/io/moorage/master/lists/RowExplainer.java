@@ -51,13 +51,15 @@ final class RowExplainer {
                                 .merge(agent.id().value(), agent.usesVolume(task), Boolean::logicalOr)));
         viewer.state().agents().stream()
                 .filter(LiveAgent::connected)
-                .forEach(agent -> AgentTasks.of(agent).preparing().forEach(task -> preparations
-                        .computeIfAbsent(tasks.kindAndWorkload(task), key -> new ArrayList<>())
-                        .add(new Cause(
-                                Cause.Type.STATUS,
-                                agent.info().hostname() + ": "
-                                        + task.status().orElseThrow().message(),
-                                ""))));
+                .forEach(agent -> AgentTasks.of(agent)
+                        .preparing()
+                        .forEach(task -> preparations
+                                .computeIfAbsent(tasks.kindAndWorkload(task), key -> new ArrayList<>())
+                                .add(new Cause(
+                                        Cause.Type.STATUS,
+                                        agent.info().hostname() + ": "
+                                                + task.status().orElseThrow().message(),
+                                        ""))));
     }
 
     /** Returns the row with its first cause as the message. */

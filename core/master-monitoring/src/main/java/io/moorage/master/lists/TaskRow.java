@@ -59,7 +59,8 @@ abstract sealed class TaskRow {
             .filter(
                     "workload",
                     id -> row -> row.workload().equals(id)
-                            || (row.place.owner().hasSteps() && row.info().name().equals(id)))
+                            || (row.place.owner().hasSteps()
+                                    && row.info().name().equals(id)))
             .equal("agent", row -> row.place.agentId().value())
             .equal("framework", TaskRow::frameworkId)
             .choice("phase", row -> row.state().terminal() ? "ended" : "active", List.of("active", "ended"))
@@ -121,8 +122,8 @@ abstract sealed class TaskRow {
         @Override
         List<TaskStatus> updates() {
             var known = place().history().story(task).statuses();
-            var missing =
-                    update().filter(last -> last.timestamp().isAfter(known.getLast().timestamp()));
+            var missing = update().filter(
+                            last -> last.timestamp().isAfter(known.getLast().timestamp()));
             return Stream.concat(known.stream(), missing.stream()).toList();
         }
     }

@@ -74,7 +74,8 @@ final class TaskSnapshot {
             return query.page(rows(viewer), TaskRow::toJson);
         }
         var visible = visible(viewer).toList();
-        // Every part has a row as new as its newest, so the parts that are older than enough others have none on the page.
+        // Every part has a row as new as its newest, so the parts that are older than enough others have none on the
+        // page.
         var oldest = visible.stream()
                 .map(TaskTotals::newest)
                 .sorted(Comparator.reverseOrder())

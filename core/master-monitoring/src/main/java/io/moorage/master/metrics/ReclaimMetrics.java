@@ -49,12 +49,12 @@ final class ReclaimMetrics {
                 Quantities.of(reclaimed));
         add(scrape, "moorage_cluster_revocable", "Resources of revocable tasks and executors.", Quantities.of(lent));
         measured.forEach((holder, used) -> add(
-                        scrape,
-                        "moorage_cluster_used",
-                        "Measured use of tasks.",
-                        used,
-                        "revocable",
-                        String.valueOf(holder.revocable())));
+                scrape,
+                "moorage_cluster_used",
+                "Measured use of tasks.",
+                used,
+                "revocable",
+                String.valueOf(holder.revocable())));
     }
 
     private static void collectRoles(Scrape scrape, ClusterState state, Map<Holder, Quantities> measured) {
@@ -71,14 +71,14 @@ final class ReclaimMetrics {
                 "role",
                 role.value()));
         measured.forEach((holder, used) -> add(
-                        scrape,
-                        "moorage_role_used",
-                        "Measured use of a role, without its sub-roles.",
-                        used,
-                        "role",
-                        holder.role().value(),
-                        "revocable",
-                        String.valueOf(holder.revocable())));
+                scrape,
+                "moorage_role_used",
+                "Measured use of a role, without its sub-roles.",
+                used,
+                "role",
+                holder.role().value(),
+                "revocable",
+                String.valueOf(holder.revocable())));
     }
 
     static void collectEvictions(Scrape scrape, EvictionLog log, Sight sight) {

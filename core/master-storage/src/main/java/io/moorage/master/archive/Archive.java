@@ -76,7 +76,8 @@ public final class Archive implements StoreArea, AutoCloseable {
         loop = master.loop();
         uploads = new Uploads(store, history, files, loop::published);
         reader = new ArchiveReader(master.vertx(), store);
-        var checkpoints = new LogCheckpoints(uploads, checkpointThreads, System::nanoTime, LogCheckpoints.TASKS_PER_INTERVAL);
+        var checkpoints =
+                new LogCheckpoints(uploads, checkpointThreads, System::nanoTime, LogCheckpoints.TASKS_PER_INTERVAL);
         workers = List.of(
                 new PeriodicWork("archive the logs of running tasks", LogCheckpoints.CHECK_INTERVAL, () -> {
                     if (enabled.getAsBoolean()) {

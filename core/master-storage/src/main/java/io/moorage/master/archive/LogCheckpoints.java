@@ -19,14 +19,14 @@ final class LogCheckpoints {
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** Each check is two requests to an agent, so a cluster with many tasks has a longer interval. */
-static final int TASKS_PER_INTERVAL = 25_000;
+    static final int TASKS_PER_INTERVAL = 25_000;
 
-private final Uploader uploader;
+    private final Uploader uploader;
     private final Executor threads;
     private final LongSupplier nanoTime;
     private final int tasksPerInterval;
-private Map<AgentId, AgentLogs> agents = Map.of();
-private long checks;
+    private Map<AgentId, AgentLogs> agents = Map.of();
+    private long checks;
 
     /** The access to the agents and the store. Blocks. */
     interface Uploader {
@@ -41,7 +41,7 @@ private long checks;
     private record Progress(long checkedNanos, Map<String, Long> uploadedSizes) {}
 
     LogCheckpoints(Uploader uploader, Executor threads, LongSupplier nanoTime, int tasksPerInterval) {
-this.tasksPerInterval = tasksPerInterval;
+        this.tasksPerInterval = tasksPerInterval;
         this.uploader = uploader;
         this.threads = threads;
         this.nanoTime = nanoTime;
@@ -50,8 +50,11 @@ this.tasksPerInterval = tasksPerInterval;
     /** Starts the uploads that are due. Each agent has at most one job in the executor. */
     void check(List<LiveAgent> live) {
         var current = new HashMap<AgentId, AgentLogs>();
-int stretch = Math.max(1, Math.ceilDiv(live.stream().mapToInt(agent -> agent.tasks().size()).sum(), tasksPerInterval));
-checks++;
+        int stretch = Math.max(
+                1,
+                Math.ceilDiv(
+                        live.stream().mapToInt(agent -> agent.tasks().size()).sum(), tasksPerInterval));
+        checks++;
         for (var agent : live) {
             var logs = agents.getOrDefault(agent.id(), new AgentLogs());
             current.put(agent.id(), logs);

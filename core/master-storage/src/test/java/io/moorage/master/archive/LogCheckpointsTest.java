@@ -1,6 +1,5 @@
 package io.moorage.master.archive;
 
-import java.util.stream.Stream;
 import static io.moorage.master.archive.LogCheckpoints.CHECK_INTERVAL;
 import static io.moorage.master.archive.LogCheckpoints.INTERVAL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,18 +62,22 @@ class LogCheckpointsTest {
     }
 
     @Test
-void shouldCheckNoMoreOftenInAllWhenThereAreMoreTasks() {
-var framework = new FakeFramework(scene, "other").subscribe();
-var offer = framework.offerOf(scene.agent("second"));
-framework.accept(offer, NewTask.named("u").on(offer).build());
+    void shouldCheckNoMoreOftenInAllWhenThereAreMoreTasks() {
+        var framework = new FakeFramework(scene, "other").subscribe();
+        var offer = framework.offerOf(scene.agent("second"));
+        framework.accept(offer, NewTask.named("u").on(offer).build());
 
-long checks = Stream.generate(() -> List.copyOf(callsAfter(CHECK_INTERVAL))).limit(105).flatMap(List::stream).filter("sizes"::equals).count();
+        long checks = Stream.generate(() -> List.copyOf(callsAfter(CHECK_INTERVAL)))
+                .limit(105)
+                .flatMap(List::stream)
+                .filter("sizes"::equals)
+                .count();
 
-assertThat(checks).as("checks of two tasks in ten intervals").isEqualTo(10);
-}
+        assertThat(checks).as("checks of two tasks in ten intervals").isEqualTo(10);
+    }
 
-@Test
-void shouldQueueOneJobForASlowAgent() {
+    @Test
+    void shouldQueueOneJobForASlowAgent() {
         checkpoints.check(scene.state().agents());
         checkpoints.check(scene.state().agents());
 

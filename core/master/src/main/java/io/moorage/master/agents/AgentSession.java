@@ -456,7 +456,7 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
     }
 
     private void invite() {
-leaveQueueLater(10);
+        leaveQueueLater(10);
         stage = Stage.EXPECTS_REGISTER;
         send(new ToAgent.Leading(
                 links.masterVersion(),
@@ -467,17 +467,17 @@ leaveQueueLater(10);
     }
 
     /** A slow agent loses its place, but a slow loop must not admit more. */
-private void leaveQueueLater(int turns) {
-links.vertx().setTimer(AgentLinkConfig.REGISTRATION_TURN.toMillis(), timer -> {
-if (stage == Stage.AWAITS_ADMISSION && turns > 1) {
-leaveQueueLater(turns - 1);
-} else {
-links.registrations().leave(number);
-}
-});
-}
+    private void leaveQueueLater(int turns) {
+        links.vertx().setTimer(AgentLinkConfig.REGISTRATION_TURN.toMillis(), timer -> {
+            if (stage == Stage.AWAITS_ADMISSION && turns > 1) {
+                leaveQueueLater(turns - 1);
+            } else {
+                links.registrations().leave(number);
+            }
+        });
+    }
 
-private void register(ToMaster.Register register) {
+    private void register(ToMaster.Register register) {
         if (stage != Stage.EXPECTS_REGISTER) {
             violate(
                     "Unexpected registration: an agent must send one hello and one registration, and can only register again once it has an ID.");

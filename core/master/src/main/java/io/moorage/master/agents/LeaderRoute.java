@@ -62,7 +62,8 @@ public final class LeaderRoute implements Feature {
         waiting.put(elected, after);
         elected.future()
                 .compose(leader -> context.vertx()
-                        .timer(delayMillis(waiting.size(), ThreadLocalRandom.current().nextDouble()))
+                        .timer(delayMillis(
+                                waiting.size(), ThreadLocalRandom.current().nextDouble()))
                         .map(leader))
                 .onComplete(result -> eventLoop.runOnContext(ignored -> {
                     waiting.remove(elected);

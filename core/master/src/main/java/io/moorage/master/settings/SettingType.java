@@ -45,8 +45,8 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
     static final SettingType<List<X509Certificate>> CERTIFICATES =
             new SettingType<>(FILE, "PEM certificates", SettingType::certificates);
 
-    public static final SettingType<Long> SIZE =
-            new SettingType<>("SIZE", "a positive size with a unit, such as 512KiB, 100MiB or 2GiB", SettingType::bytes);
+    public static final SettingType<Long> SIZE = new SettingType<>(
+            "SIZE", "a positive size with a unit, such as 512KiB, 100MiB or 2GiB", SettingType::bytes);
 
     static final SettingType<Long> LARGE_SIZE = new SettingType<>(
             "SIZE", "at least 1MiB, with a unit", text -> bytes(text).filter(bytes -> bytes >= 1 << 20));
@@ -137,7 +137,8 @@ public record SettingType<T>(String label, String expected, Function<String, Opt
     /** A time that may also be a bare number of seconds. */
     static SettingType<Duration> seconds(Duration max) {
         var time = time(max);
-        return new SettingType<>(time.label, time.expected, text -> time.parse(text.matches("\\d+") ? text + "s" : text));
+        return new SettingType<>(
+                time.label, time.expected, text -> time.parse(text.matches("\\d+") ? text + "s" : text));
     }
 
     static SettingType<Duration> time(Duration max) {

@@ -1,10 +1,10 @@
 package io.moorage.replay.cli;
 
-import io.moorage.cli.command.FlagUnits;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.importers.DefinitionFile;
 import io.moorage.cli.workload.importers.OlderKind;
@@ -116,14 +116,14 @@ final class ChangeOptions {
         var parts = match("--quota", text, "(.+):([^:]+)", example);
         var amounts = new TreeMap<String, Double>();
         for (var item : parts.group(2).split(",", -1)) {
-            var amount =
-                    match("--quota", item.strip(), "(?:(guarantee|limit)\\.)?([\\w-]+)=(none|\\d.*)", example);
+            var amount = match("--quota", item.strip(), "(?:(guarantee|limit)\\.)?([\\w-]+)=(none|\\d.*)", example);
             amounts.put(
                     Objects.requireNonNullElse(amount.group(1), "limit") + "." + amount.group(2),
                     amount.group(3).equals("none")
                             ? Double.POSITIVE_INFINITY
                             : FlagUnits.amount(amount.group(2), amount.group(3))
-                                    .orElseThrow(() -> invalid("--quota", item.strip(), "Example: --quota " + example)));
+                                    .orElseThrow(
+                                            () -> invalid("--quota", item.strip(), "Example: --quota " + example)));
         }
         return scenario.withQuota(parts.group(1), amounts);
     }

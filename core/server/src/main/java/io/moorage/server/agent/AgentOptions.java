@@ -1,12 +1,12 @@
 package io.moorage.server.agent;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.agent.daemon.SandboxLimits;
 import io.moorage.agent.daemon.SandboxRetention;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.server.options.ByteSize;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.moorage.server.agent;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.server.mesos.MesosArguments;
 import io.moorage.server.options.DomainOption;
 import io.moorage.server.options.HostAddress;

@@ -1,8 +1,8 @@
 package io.moorage.server.agent;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.command.FlagUnits;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
@@ -26,7 +26,8 @@ final class ExecutorOptions {
             names = "--executor-shutdown-grace-period",
             paramLabel = "TIME",
             converter = FlagUnits.LongSeconds.class,
-            description = "time from SHUTDOWN to SIGKILL, unless the executor sets its own (default: ${DEFAULT-VALUE}s)")
+            description =
+                    "time from SHUTDOWN to SIGKILL, unless the executor sets its own (default: ${DEFAULT-VALUE}s)")
     private long shutdownGracePeriod =
             ExecutorTimeouts.DEFAULT.shutdownGracePeriod().toSeconds();
 

@@ -1,8 +1,8 @@
 package io.moorage.server.agent;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.agent.runtime.fetch.FetchSettings;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.server.options.ByteSize;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

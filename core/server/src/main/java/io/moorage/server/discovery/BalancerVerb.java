@@ -1,6 +1,5 @@
 package io.moorage.server.discovery;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
@@ -12,6 +11,7 @@ import io.moorage.cli.client.RotatingMasters;
 import io.moorage.cli.client.TokenSession;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.FlagSources;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.protocol.api.RulesApi;
 import io.moorage.server.options.ConfigFile;
 import io.moorage.server.options.HostAddress;

@@ -1,10 +1,10 @@
 package io.moorage.server.discovery;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.discovery.proxy.ProxyConfig;
 import io.moorage.discovery.proxy.RequestLog;
 import io.moorage.discovery.proxy.ServiceProxy;

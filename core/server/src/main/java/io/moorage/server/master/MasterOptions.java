@@ -1,12 +1,12 @@
 package io.moorage.server.master;
 
-import io.moorage.cli.command.FlagUnits;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.MinAllocatable;
 import io.moorage.api.mesh.MeshRange;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.Sorters;

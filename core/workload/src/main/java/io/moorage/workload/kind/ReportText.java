@@ -40,7 +40,9 @@ public final class ReportText {
 
     /** Returns a text such as "512 MiB" or "2.5 GiB". */
     public static String mebibytes(double mib) {
-        return mib >= MIB_PER_GIB * 2 ? number(Math.round(mib / MIB_PER_GIB * 10) / 10.0) + " GiB" : number(mib) + " MiB";
+        return mib >= MIB_PER_GIB * 2
+                ? number(Math.round(mib / MIB_PER_GIB * 10) / 10.0) + " GiB"
+                : number(mib) + " MiB";
     }
 
     /** Returns a text such as "1 instance" or "2 instances". */

@@ -28,10 +28,10 @@ public final class StateWriter {
     /** Buffers a record that is built at flush time, so that it costs nothing if it is replaced first. */
     public void put(String key, Supplier<? extends JsonNode> json) {
         putEncoded(key, () -> Blob.utf8(JsonText.print(json.get())));
-}
+    }
 
-public void putEncoded(String key, Supplier<Blob> value) {
-unflushed.put(key, Optional.of(value));
+    public void putEncoded(String key, Supplier<Blob> value) {
+        unflushed.put(key, Optional.of(value));
     }
 
     public void put(String key, Blob value) {

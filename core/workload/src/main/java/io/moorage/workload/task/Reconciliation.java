@@ -1,8 +1,5 @@
 package io.moorage.workload.task;
 
-import java.util.List;
-import java.util.LinkedHashSet;
-import java.util.SequencedSet;
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.StatusReason;
@@ -19,7 +16,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -42,12 +42,12 @@ public final class Reconciliation<I extends LaunchedTask> {
     private static final Duration SLICE_PAUSE = Duration.ofSeconds(1);
 
     /** After a restart, it asks about this many tasks in each pause. */
-private static final int RETURN_SLICE_TASKS = 10_000;
+    private static final int RETURN_SLICE_TASKS = 10_000;
 
-private static final Duration RETURN_PAUSE = Duration.ofMillis(100);
-private static final Duration ANSWER_TIME = Duration.ofMinutes(1);
+    private static final Duration RETURN_PAUSE = Duration.ofMillis(100);
+    private static final Duration ANSWER_TIME = Duration.ofMinutes(1);
 
-/** The master accepts 10,000 calls in one batch. */
+    /** The master accepts 10,000 calls in one batch. */
     private static final int KILLS_PER_TURN_MAX = 5_000;
 
     private final InstanceTracker<?, I> tracker;
@@ -56,13 +56,13 @@ private static final Duration ANSWER_TIME = Duration.ofMinutes(1);
     private final Deque<I> gone = new ArrayDeque<>();
     private final Deque<AgentId> unasked = new ArrayDeque<>();
     private final SequencedSet<AgentId> returned = new LinkedHashSet<>();
-private final Deque<I> unkilled = new ArrayDeque<>();
+    private final Deque<I> unkilled = new ArrayDeque<>();
     private final DisplacedTasks<I> displaced;
     private @Nullable Turn killingTurn;
     private int kills;
-private int askedInSlice;
-private Instant nextSliceAt = Instant.MIN;
-private Instant answeredBy = Instant.MIN;
+    private int askedInSlice;
+    private Instant nextSliceAt = Instant.MIN;
+    private Instant answeredBy = Instant.MIN;
     private boolean subscribed;
     private Instant reconcileAt = Instant.MAX;
 
@@ -131,80 +131,80 @@ private Instant answeredBy = Instant.MIN;
         }
     }
 
-/** Handles the recovery outcome of one agent. When many are back at once, most stay unsettled until a later turn asks about them. */
-public void recovered(Turn turn, AgentId agentId, AgentFate fate) {
-if (fate == AgentFate.BACK) {
-askOrQueue(turn, List.of(agentId));
-return;
-}
-returned.remove(agentId);
-unsettled.remove(agentId);
-var instances = tracker.on(agentId);
-if (fate == AgentFate.UNREACHABLE) {
-instances.forEach(instance -> listener.unreachable(turn, instance));
-} else {
-// Their records stay until they are ended, so nothing is lost in between.
-gone.addAll(instances);
-}
-instances.forEach(listener::settled);
-}
+    /** Handles the recovery outcome of one agent. When many are back at once, most stay unsettled until a later turn asks about them. */
+    public void recovered(Turn turn, AgentId agentId, AgentFate fate) {
+        if (fate == AgentFate.BACK) {
+            askOrQueue(turn, List.of(agentId));
+            return;
+        }
+        returned.remove(agentId);
+        unsettled.remove(agentId);
+        var instances = tracker.on(agentId);
+        if (fate == AgentFate.UNREACHABLE) {
+            instances.forEach(instance -> listener.unreachable(turn, instance));
+        } else {
+            // Their records stay until they are ended, so nothing is lost in between.
+            gone.addAll(instances);
+        }
+        instances.forEach(listener::settled);
+    }
 
-/** Handles the end of recovery by reconciling the tasks on agents for which no outcome was reported. */
-public void recovered(Turn turn) {
-askOrQueue(turn, tracker.agents().stream().filter(unsettled::contains).toList());
-unsettled.retainAll(returned);
-}
+    /** Handles the end of recovery by reconciling the tasks on agents for which no outcome was reported. */
+    public void recovered(Turn turn) {
+        askOrQueue(turn, tracker.agents().stream().filter(unsettled::contains).toList());
+        unsettled.retainAll(returned);
+    }
 
-private void askOrQueue(Turn turn, List<AgentId> agents) {
-boolean waiting = !returned.isEmpty();
-returned.addAll(agents);
-if (!waiting) {
-askReturned(turn);
-}
-}
+    private void askOrQueue(Turn turn, List<AgentId> agents) {
+        boolean waiting = !returned.isEmpty();
+        returned.addAll(agents);
+        if (!waiting) {
+            askReturned(turn);
+        }
+    }
 
-/** The timer for the next slice queues behind the responses, so they never outrun the scheduler. */
-private void askReturned(Turn turn) {
-// The clock may have been set back.
-if (!turn.now().isBefore(nextSliceAt) || turn.now().plus(RETURN_PAUSE).isBefore(nextSliceAt)) {
-askedInSlice = 0;
-nextSliceAt = turn.now().plus(RETURN_PAUSE);
-}
-var slice = new ArrayList<I>();
-while (askedInSlice + slice.size() < RETURN_SLICE_TASKS && !returned.isEmpty()) {
-var agent = returned.removeFirst();
-slice.addAll(tracker.on(agent));
-if (unsettled.remove(agent)) {
-answeredBy = turn.now().plus(ANSWER_TIME);
-}
-}
-askedInSlice += slice.size();
-if (subscribed) {
-turn.reconcile(slice);
-}
-slice.forEach(listener::settled);
-}
+    /** The timer for the next slice queues behind the responses, so they never outrun the scheduler. */
+    private void askReturned(Turn turn) {
+        // The clock may have been set back.
+        if (!turn.now().isBefore(nextSliceAt) || turn.now().plus(RETURN_PAUSE).isBefore(nextSliceAt)) {
+            askedInSlice = 0;
+            nextSliceAt = turn.now().plus(RETURN_PAUSE);
+        }
+        var slice = new ArrayList<I>();
+        while (askedInSlice + slice.size() < RETURN_SLICE_TASKS && !returned.isEmpty()) {
+            var agent = returned.removeFirst();
+            slice.addAll(tracker.on(agent));
+            if (unsettled.remove(agent)) {
+                answeredBy = turn.now().plus(ANSWER_TIME);
+            }
+        }
+        askedInSlice += slice.size();
+        if (subscribed) {
+            turn.reconcile(slice);
+        }
+        slice.forEach(listener::settled);
+    }
 
-/**
- * Returns a deadline for a task to start, postponed while the statuses after a restart may be on their way. The task may have
- * started while no scheduler ran.
- *
- * @since 0.6
- */
-@Experimental(since = "0.6")
-public Instant startDeadline(Instant deadline) {
-return deadline.isAfter(answeredBy) ? deadline : answeredBy;
-}
+    /**
+     * Returns a deadline for a task to start, postponed while the statuses after a restart may be on their way. The task may have
+     * started while no scheduler ran.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    public Instant startDeadline(Instant deadline) {
+        return deadline.isAfter(answeredBy) ? deadline : answeredBy;
+    }
 
-/** Handles a timer by running the reconciliation that is due. */
-public void awake(Turn turn) {
-if (!returned.isEmpty()) {
-askReturned(turn);
-}
-if (!turn.now().isBefore(reconcileAt)) {
-reconcile(turn);
-}
-}
+    /** Handles a timer by running the reconciliation that is due. */
+    public void awake(Turn turn) {
+        if (!returned.isEmpty()) {
+            askReturned(turn);
+        }
+        if (!turn.now().isBefore(reconcileAt)) {
+            reconcile(turn);
+        }
+    }
 
     private void reconcile(Turn turn) {
         if (unasked.isEmpty()) {
@@ -253,6 +253,6 @@ reconcile(turn);
     public Instant wakeAt(Instant now) {
         var next = displaced.wakeAt().isBefore(reconcileAt) ? displaced.wakeAt() : reconcileAt;
         next = !returned.isEmpty() && nextSliceAt.isBefore(next) ? nextSliceAt : next;
-return gone.isEmpty() && unkilled.isEmpty() ? next : now;
+        return gone.isEmpty() && unkilled.isEmpty() ? next : now;
     }
 }

@@ -112,35 +112,36 @@ class ReconciliationTest {
     }
 
     @Test
-void shouldAskInSlicesWhenManyAgentsAreBackAtOnceAndSettleThemOnlyThen() {
-// given
-for (int i = 0; i < 30_000; i++) {
-world.tracker.put(new World.Task("c-" + i, "c", "agent-" + i % 300));
-}
-var restarted = new Reconciliation<>(world.tracker, world);
-var turn = Deliveries.turn();
-restarted.subscribed(turn);
-var all = new ArrayList<String>();
+    void shouldAskInSlicesWhenManyAgentsAreBackAtOnceAndSettleThemOnlyThen() {
+        // given
+        for (int i = 0; i < 30_000; i++) {
+            world.tracker.put(new World.Task("c-" + i, "c", "agent-" + i % 300));
+        }
+        var restarted = new Reconciliation<>(world.tracker, world);
+        var turn = Deliveries.turn();
+        restarted.subscribed(turn);
+        var all = new ArrayList<String>();
 
-// when
-for (var agent : world.tracker.agents()) {
-restarted.recovered(turn, agent, AgentFate.BACK);
-}
-restarted.recovered(turn);
-while (turn.now().isBefore(NOW.plus(Reconciliation.EVERY))) {
-assertThat(asked(turn)).hasSizeBetween(1, 10_200);
-all.addAll(asked(turn));
-assertThat(world.tracker.all().stream().filter(restarted::settled).count()).isEqualTo(all.size());
-turn = Deliveries.turn(restarted.wakeAt(turn.now()));
-restarted.awake(turn);
-}
+        // when
+        for (var agent : world.tracker.agents()) {
+            restarted.recovered(turn, agent, AgentFate.BACK);
+        }
+        restarted.recovered(turn);
+        while (turn.now().isBefore(NOW.plus(Reconciliation.EVERY))) {
+            assertThat(asked(turn)).hasSizeBetween(1, 10_200);
+            all.addAll(asked(turn));
+            assertThat(world.tracker.all().stream().filter(restarted::settled).count())
+                    .isEqualTo(all.size());
+            turn = Deliveries.turn(restarted.wakeAt(turn.now()));
+            restarted.awake(turn);
+        }
 
-// then
-assertThat(all).hasSize(30_003).doesNotHaveDuplicates();
-}
+        // then
+        assertThat(all).hasSize(30_003).doesNotHaveDuplicates();
+    }
 
-@Test
-void shouldAskForALargeClusterInSlices() {
+    @Test
+    void shouldAskForALargeClusterInSlices() {
         // given
         for (int i = 0; i < 5_000; i++) {
             world.tracker.put(new World.Task("c-" + i, "c", "agent-" + i % 50));

@@ -198,7 +198,9 @@ final class KubernetesPlane implements ControlPlane {
     }
 
     private void create(String path, String json) throws IOException, InterruptedException {
-        send(api.request(path).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(json)));
+        send(api.request(path)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json)));
     }
 
     private String send(HttpRequest.Builder request) throws IOException, InterruptedException {

@@ -14,7 +14,7 @@ public final class Report {
 
     private final Invocation invocation;
     private boolean saysFigures;
-private final ObjectNode json = Json.object();
+    private final ObjectNode json = Json.object();
     private final Table table = new Table("FIGURE", "COUNT", "P50", "P99", "UNIT", "COMMIT P50", "COMMIT P99");
 
     public Report(Invocation invocation, String benchmark) {
@@ -44,18 +44,19 @@ private final ObjectNode json = Json.object();
     }
 
     /** Also prints each figure at once, for a run that takes long. */
-public void sayFigures() {
-saysFigures = true;
-}
+    public void sayFigures() {
+        saysFigures = true;
+    }
 
-private void row(String... cells) {
-table.row(cells);
-if (saysFigures) {
-say("%s: %s %s".formatted(cells[0], cells[3].equals("-") ? cells[2] : cells[2] + " / " + cells[3], cells[4]));
-}
-}
+    private void row(String... cells) {
+        table.row(cells);
+        if (saysFigures) {
+            say("%s: %s %s"
+                    .formatted(cells[0], cells[3].equals("-") ? cells[2] : cells[2] + " / " + cells[3], cells[4]));
+        }
+    }
 
-public void say(String line) {
+    public void say(String line) {
         invocation.err().println(line);
     }
 
@@ -72,7 +73,8 @@ public void say(String line) {
         put(field + "P99Millis", figures.quantile(0.99));
         put(field + "CommitP50Millis", commits.p50Millis());
         put(field + "CommitP99Millis", commits.p99Millis());
-        row(title,
+        row(
+                title,
                 count(figures),
                 text(figures.quantile(0.5)),
                 text(figures.quantile(0.99)),

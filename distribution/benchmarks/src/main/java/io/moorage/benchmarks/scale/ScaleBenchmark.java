@@ -66,7 +66,7 @@ public final class ScaleBenchmark {
         try (var fleet = new Fleet(masters.stream().map(BenchMaster::endpoint).toList(), report)) {
             var benchmark = new ScaleBenchmark(masters, shape, report, fleet);
             report.sayFigures();
-benchmark.findLeader();
+            benchmark.findLeader();
             benchmark.connect();
             benchmark.start();
             for (var one : Case.values()) {
@@ -343,7 +343,7 @@ benchmark.findLeader();
 
     private void seconds(String field, String title, long start) {
         double seconds = (System.nanoTime() - start) / 1e9;
-        
+
         report.single(field + "Seconds", title, seconds, "s");
     }
 

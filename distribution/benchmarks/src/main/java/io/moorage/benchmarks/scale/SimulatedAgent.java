@@ -1,8 +1,8 @@
 package io.moorage.benchmarks.scale;
 
-import io.moorage.api.Blob;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.Blob;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusSource;
@@ -159,7 +159,7 @@ final class SimulatedAgent {
             case ToAgent.CheckWithdrawals check -> send(check.response(withdrawal -> false));
             case ToAgent.Addresses addresses -> fleet.addressBytes.addAndGet(bytes.length);
             case ToAgent.ReadFile read -> send(new ToMaster.FileContent(read.requestId(), 0, 0, Blob.EMPTY, ""));
-default -> {}
+            default -> {}
         }
     }
 

@@ -47,7 +47,16 @@ final class Deadlines {
 
     private Optional<TaskId> nextDue(Turn turn) {
         for (var id : state.takeTouchedInstances()) {
-            alarms.set(id, state.instance(id).filter(reconciliation::settled).flatMap(instance -> of(state, instance).map(at -> instance.running() || instance.unreachableSince().isPresent() ? at : reconciliation.startDeadline(at))));
+            alarms.set(
+                    id,
+                    state.instance(id)
+                            .filter(reconciliation::settled)
+                            .flatMap(instance -> of(state, instance)
+                                    .map(at -> instance.running()
+                                                    || instance.unreachableSince()
+                                                            .isPresent()
+                                            ? at
+                                            : reconciliation.startDeadline(at))));
         }
         return alarms.due(turn.now());
     }

@@ -1,7 +1,5 @@
 package io.moorage.framework.state;
 
-import io.moorage.workload.state.StateReader;
-import io.moorage.api.Blob;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -16,8 +14,10 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Blob;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.RecordMapper;
+import io.moorage.workload.state.StateReader;
 import io.moorage.workload.state.StoredJson;
 import java.io.IOException;
 import java.util.List;
@@ -80,15 +80,16 @@ public final class StoredRecords {
     }
 
     /** Returns the text of {@link #write} without building the tree, for a record that has a required field. */
-public Blob encode(int version, Object record) {
-try {
-return Blob.utf8("{\"" + StateReader.VERSION + "\":" + version + "," + mapper.writeValueAsString(record).substring(1));
-} catch (JsonProcessingException e) {
-throw new IllegalArgumentException(e);
-}
-}
+    public Blob encode(int version, Object record) {
+        try {
+            return Blob.utf8("{\"" + StateReader.VERSION + "\":" + version + ","
+                    + mapper.writeValueAsString(record).substring(1));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
 
-/** Throws {@link IllegalArgumentException} if the record is unreadable. */
+    /** Throws {@link IllegalArgumentException} if the record is unreadable. */
     public <T> T read(JsonNode json, Class<T> type) {
         try {
             return mapper.treeToValue(json, type);

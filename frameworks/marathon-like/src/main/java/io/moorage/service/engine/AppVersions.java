@@ -1,7 +1,5 @@
 package io.moorage.service.engine;
 
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
 import io.moorage.api.Blob;
 import io.moorage.framework.state.Quarantine;
 import io.moorage.service.engine.stored.App;
@@ -12,11 +10,13 @@ import io.moorage.service.model.AppId;
 import io.moorage.workload.state.StateWriter;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /** The stored versions of all apps. They stay encoded, sharing their bytes with the master, and are decoded on demand. */
@@ -26,8 +26,8 @@ final class AppVersions {
 
     private static final int RECENT_MAX = 128;
 
-private final SequencedMap<Blob, App> recent = new LinkedHashMap<>();
-private final Map<AppId, VersionList> records = new HashMap<>();
+    private final SequencedMap<Blob, App> recent = new LinkedHashMap<>();
+    private final Map<AppId, VersionList> records = new HashMap<>();
     private final Set<AppId> untrimmed = new LinkedHashSet<>();
     private final StateWriter writer;
     private final Quarantine quarantine;
@@ -44,17 +44,18 @@ private final Map<AppId, VersionList> records = new HashMap<>();
     /** Decodes a version. Returns empty if it is unknown or unreadable. */
     Optional<App> read(AppId id, Instant version) {
         return of(id).get(version).flatMap(stored -> decode(id, version, stored));
-}
+    }
 
-/** An update reads the earlier version for each instance that it stops. */
-private Optional<App> decode(AppId id, Instant version, Blob stored) {
-var app = Optional.ofNullable(recent.remove(stored)).or(() -> quarantine.decode(StateKey.version(id, version), stored, StateCodec::readApp));
-app.ifPresent(decoded -> recent.put(stored, decoded));
-if (recent.size() > RECENT_MAX) {
-recent.pollFirstEntry();
-}
-return app;
-}
+    /** An update reads the earlier version for each instance that it stops. */
+    private Optional<App> decode(AppId id, Instant version, Blob stored) {
+        var app = Optional.ofNullable(recent.remove(stored))
+                .or(() -> quarantine.decode(StateKey.version(id, version), stored, StateCodec::readApp));
+        app.ifPresent(decoded -> recent.put(stored, decoded));
+        if (recent.size() > RECENT_MAX) {
+            recent.pollFirstEntry();
+        }
+        return app;
+    }
 
     Optional<String> author(AppId id, Instant version) {
         return of(id).get(version)

@@ -1,11 +1,11 @@
 package io.moorage.service.engine;
 
+import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.SharedLimit;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppId;
-import io.moorage.api.tenancy.Requester;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,19 +19,29 @@ final class InstanceLimit {
     private InstanceLimit() {}
 
     /** {@code after} returns an app as it would be after the change. */
-    static Optional<Refusal> check(ServiceState state, Requester caller, List<AppId> changed, Function<AppId, Optional<App>> after) {
+    static Optional<Refusal> check(
+            ServiceState state, Requester caller, List<AppId> changed, Function<AppId, Optional<App>> after) {
         var wanted = changed.stream().flatMap(id -> after.apply(id).stream()).toList();
         long added = instances(wanted.stream()) - instances(changed.stream().flatMap(id -> state.app(id).stream()));
         if (added <= 0) {
             return Optional.empty();
         }
         int max = Math.max(LIMIT_MIN, state.defaults().instancesMax());
-        var tenant = SharedLimit.tenant(caller, wanted.getFirst().definition().roles().role());
-        boolean admitted = new SharedLimit(max, "instances").admits(instances(state.apps().stream()), added,
-            () -> instances(state.apps().stream().filter(app -> tenant.test(app.definition().roles().role()))));
-        return admitted ? Optional.empty() : Optional.of(Refusal.of(Kind.INVALID,
-            "Cannot add %d instances: the master has room for %d in all services together. Scale down other services, or give the masters a larger heap."
-                .formatted(added, max)));
+        var tenant = SharedLimit.tenant(
+                caller, wanted.getFirst().definition().roles().role());
+        boolean admitted = new SharedLimit(max, "instances")
+                .admits(
+                        instances(state.apps().stream()),
+                        added,
+                        () -> instances(state.apps().stream()
+                                .filter(app ->
+                                        tenant.test(app.definition().roles().role()))));
+        return admitted
+                ? Optional.empty()
+                : Optional.of(Refusal.of(
+                        Kind.INVALID,
+                        "Cannot add %d instances: the master has room for %d in all services together. Scale down other services, or give the masters a larger heap."
+                                .formatted(added, max)));
     }
 
     private static long instances(Stream<App> apps) {

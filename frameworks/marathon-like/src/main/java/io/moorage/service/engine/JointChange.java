@@ -419,10 +419,15 @@ final class JointChange {
                 .filter(app -> state.app(app.id()).stream().allMatch(old -> app.differsBeyondCount(old.definition())))
                 .forEach(app -> ports.check(app).ifPresent(this::refuse));
         checkRoutes(steps);
-if (!rollback) {
-InstanceLimit.check(state, turn.caller(), steps.stream().map(Step::appId).toList(), changes::app).ifPresent(this::refuse);
-}
-return Result.unless(refusal, changes::staged);
+        if (!rollback) {
+            InstanceLimit.check(
+                            state,
+                            turn.caller(),
+                            steps.stream().map(Step::appId).toList(),
+                            changes::app)
+                    .ifPresent(this::refuse);
+        }
+        return Result.unless(refusal, changes::staged);
     }
 
     /** Looks at the result of the whole change, so that one request can move a route between apps. */

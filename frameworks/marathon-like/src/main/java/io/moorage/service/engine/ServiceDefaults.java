@@ -11,5 +11,6 @@ import java.time.Duration;
  * @param instancesMax the instances of all services that the master's heap has room for
  */
 public record ServiceDefaults(Duration volumeRetention, boolean deleteKeepsVolumes, Packing packing, int instancesMax) {
-    static final ServiceDefaults INITIAL = new ServiceDefaults(DetachedVolumes.RETENTION_DEFAULT, true, Packing.OFF, Integer.MAX_VALUE);
+    static final ServiceDefaults INITIAL =
+            new ServiceDefaults(DetachedVolumes.RETENTION_DEFAULT, true, Packing.OFF, Integer.MAX_VALUE);
 }

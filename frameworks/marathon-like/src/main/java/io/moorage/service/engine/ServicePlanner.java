@@ -538,7 +538,10 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 }
             }
         } else if (instance.condition() == Instance.Condition.STAGING && !instance.stopping()) {
-            stopAt(turn, instance, reconciliation.startDeadline(instance.stagedAt().plus(STAGING_MAX)));
+            stopAt(
+                    turn,
+                    instance,
+                    reconciliation.startDeadline(instance.stagedAt().plus(STAGING_MAX)));
         }
     }
 

@@ -93,8 +93,7 @@ final class ServiceProgress {
                 stage(),
                 notice().orElseGet(this::result));
         // A pod that restarts quickly can look ready whenever it is read.
-        if (counts.working() < desired
-                && app.definition().isPod()) {
+        if (counts.working() < desired && app.definition().isPod()) {
             rollout.uptime(Duration.ZERO);
         } else {
             engine.state().instances(app.id()).stream()

@@ -66,7 +66,7 @@ final class UsageFollower {
                 this,
                 (everything ? services.keySet() : used)
                         .stream()
-                        .flatMap(address -> Stream.ofNullable(services.get(address)))
-                        .collect(Collectors.toSet()));
+                                .flatMap(address -> Stream.ofNullable(services.get(address)))
+                                .collect(Collectors.toSet()));
     }
 }

@@ -1,6 +1,5 @@
 package io.moorage.cli.workload.kind;
 
-import io.moorage.workload.format.FieldTable;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ApiRequest;
@@ -14,6 +13,7 @@ import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.traffic.RequestFigures;
 import io.moorage.protocol.api.AcmeApi;
 import io.moorage.protocol.api.CertificateApi;
+import io.moorage.workload.format.FieldTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -1,7 +1,5 @@
 package io.moorage.cli.workload.local;
 
-import java.nio.file.Path;
-import io.moorage.cli.command.FlagUnits;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.bundle.OutputChecksum;
@@ -11,6 +9,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.TerminalText;
 import io.moorage.cli.text.Words;
@@ -20,6 +19,7 @@ import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Listing;
 import io.moorage.cli.workload.kind.Revocability;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.moorage.cli.workload.local;
 
-import io.moorage.cli.command.FlagUnits;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.ImageUser;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.command.FlagUnits;
 import io.moorage.workload.format.bundled.BundledFields;
 import java.nio.file.Path;
 import java.util.ArrayList;

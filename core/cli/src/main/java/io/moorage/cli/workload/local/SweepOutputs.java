@@ -60,7 +60,8 @@ final class SweepOutputs {
         var only = job.at("/definition/outputsFrom");
         var frameworkId = jobs.frameworkId();
         jobs.master().prepareForTransfer();
-        jobs.results(id, Optional.empty(), page -> page.forEach(result -> saveTask(frameworkId, result, outputs, only)));
+        jobs.results(
+                id, Optional.empty(), page -> page.forEach(result -> saveTask(frameworkId, result, outputs, only)));
         if (unfinished > 0) {
             verb.warn("Left out %s that did not succeed, or not yet.".formatted(Words.count(unfinished, "task")));
         }
@@ -129,7 +130,8 @@ final class SweepOutputs {
     private void report(int index, Path target, String cause) {
         failed++;
         // An empty directory would look like a task without results.
-        var unused = Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS) && target.toFile().delete();
+        var unused = Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)
+                && target.toFile().delete();
         verb.warn("Cannot save the outputs of task %d: %s".formatted(index, cause));
     }
 }

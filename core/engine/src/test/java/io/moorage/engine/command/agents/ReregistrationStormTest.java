@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 /** A new leader that needs longer than the timeout to register all agents. */
 class ReregistrationStormTest {
     private final Scene scene = new Scene();
-    private final List<FakeAgent> agents = IntStream.range(0, 160).mapToObj(i -> scene.agent("host" + i)).toList();
+    private final List<FakeAgent> agents =
+            IntStream.range(0, 160).mapToObj(i -> scene.agent("host" + i)).toList();
 
     @Test
     void shouldWaitForManyAgentsOnlyWhileOthersKeepRegistering() {
@@ -41,6 +42,8 @@ class ReregistrationStormTest {
     }
 
     private long unreachable() {
-        return scene.state().decided().agents().values().stream().filter(agent -> agent.standing() == Standing.UNREACHABLE).count();
+        return scene.state().decided().agents().values().stream()
+                .filter(agent -> agent.standing() == Standing.UNREACHABLE)
+                .count();
     }
 }

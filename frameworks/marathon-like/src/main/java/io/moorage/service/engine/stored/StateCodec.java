@@ -1,8 +1,8 @@
 package io.moorage.service.engine.stored;
 
-import io.moorage.api.Blob;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Blob;
 import io.moorage.api.ContainerStatus.Restarts;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthResult;
@@ -34,10 +34,10 @@ public final class StateCodec {
     }
 
     public static Blob encode(Instance instance) {
-return RECORDS.encode(VERSION, instance);
-}
+        return RECORDS.encode(VERSION, instance);
+    }
 
-/** An app from before release 0.3 has no time of creation. */
+    /** An app from before release 0.3 has no time of creation. */
     public static App readApp(JsonNode json) {
         if (!json.has("createdAt")) {
             ((ObjectNode) json).put("createdAt", 0);
