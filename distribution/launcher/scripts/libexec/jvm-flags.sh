@@ -54,7 +54,7 @@ add_jvm_flags() {
   if [ "$command" = master ]; then
     # nproc would print these limits of OpenMP instead.
     case $(OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc 2>/dev/null) in 1 | 2) size=small ;; esac
-    [[ ! ${MOOR_JAVA_OPTS:-} =~ -Xmx([4-9]|[1-9][0-9]+)[gG] ]] || size=large
+    if [[ $OSTYPE == linux* && ${MOOR_JAVA_OPTS:-} =~ -Xmx([4-9]|[1-9][0-9]+)([gG]|[0-9]{3}[mM]) ]]; then size=large; fi
   fi
   local IFS=$'\n' rows row
   # shellcheck disable=SC2206 # a here-string would need a pipe or a temporary file

@@ -96,7 +96,7 @@ final class ImageStateMachine extends BaseStateMachine {
 
     /** The leader is about to install a snapshot here. */
     @Override
-    public void pause() {
+    public synchronized void pause() {
         finishSnapshot();
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
@@ -200,7 +200,7 @@ final class ImageStateMachine extends BaseStateMachine {
     @Override
     public synchronized long takeSnapshot() {
         var applied = getLastAppliedTermIndex();
-        if (broken || applied.getIndex() < 0) {
+        if (broken || applied.getIndex() < 0 || getLifeCycleState() != LifeCycle.State.RUNNING) {
             return RaftLog.INVALID_LOG_INDEX;
         }
         if (writing == null) {
@@ -210,6 +210,8 @@ final class ImageStateMachine extends BaseStateMachine {
                 writing.whenDone(events::snapshotDue);
             }
         }
+        // The commands during a long write may have made another snapshot due.
+        snapshotAsked &= !writing.isDone();
         return writing.isDone() ? finishSnapshot() : RaftLog.INVALID_LOG_INDEX;
     }
 

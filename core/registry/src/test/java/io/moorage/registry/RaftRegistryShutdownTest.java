@@ -72,11 +72,17 @@ class RaftRegistryShutdownTest {
             Await.until("the snapshot waits for the disk", disk::hasQueuedThreads);
 
             // when
-            append(registry, 1);
-            disk.release();
+            append(registry, 2_000);
+disk.release();
 
             // then
             Await.until("the snapshot is kept", this::hasSnapshot);
+try {
+append(registry, 1);
+Await.until("the commands since cause the next one", disk::hasQueuedThreads);
+} finally {
+disk.release(100);
+}
         }
     }
 
