@@ -85,7 +85,9 @@ record RunProblems(WorkloadRow row, Instant now) {
     }
 
     private Problem failure(String message) {
-        return new Problem(false, "failed", row.subject(), row.title() + " failed", message, row.changedAt());
+        boolean change = failedAt().isPresent() && !row.status().equals("failed");
+        var title = row.title() + (change ? " could not be updated" : " failed");
+        return new Problem(false, "failed", row.subject(), title, message, row.changedAt());
     }
 
     /** Any plugin can write the column. */

@@ -73,6 +73,18 @@ class ProblemFinderTest {
                 .containsExactly(critical);
     }
 
+    @Test
+    void shouldNotCallAWorkingServiceFailedForAnUpdateThatWasRolledBack() {
+        var json = JsonText.object().put("id", "/web").put("status", "ready");
+        json.putObject("details").put("failedAt", NOW.toString()).put("failure", "It was rolled back.");
+        json.putArray("events").addObject().put("atMillis", NOW.toEpochMilli());
+        var rows = new WorkloadIndex.Result(List.of(Rows.read("service", json)), List.of());
+
+        assertThat(new ProblemFinder().workloads(rows, row -> row, NOW).problems())
+                .extracting(problem -> problem.title() + ": " + problem.message())
+                .containsExactly("Service '/web' could not be updated: It was rolled back.");
+    }
+
     private static WorkloadRow row(String kind, String id, String status, int ageHours) {
         var json = JsonText.object().put("id", id).put("status", status);
         json.putArray("events")

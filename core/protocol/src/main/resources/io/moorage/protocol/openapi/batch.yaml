@@ -457,6 +457,7 @@ components:
         outcome: {type: string}
         sentence: {type: string}
         tries: {type: integer}
+        launches: {type: integer, description: 'Present if it exceeds `tries`, which omits disrupted launches and starts again at a retry request.'}
         filePrefix: {type: string, description: 'With reuse, what precedes stdout, stderr and result in the paths of the files of this index.'}
         started: {type: boolean, description: 'For a live task, whether it is running.'}
         revocable: {type: boolean, description: Present in a revocable workload; false if the task prefers or holds regular resources after evictions.}

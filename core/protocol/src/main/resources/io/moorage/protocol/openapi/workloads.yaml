@@ -562,7 +562,7 @@ components:
         type: object
         required: [type, text]
         properties:
-          type: {type: string, enum: [text, detail, status, time, date, duration, break, link, workload, agent, task, logs, kill, button, changes, edit, copy, progress]}
+          type: {type: string, enum: [text, detail, status, time, date, duration, break, link, workload, agent, task, logs, outputs, kill, button, changes, edit, copy, progress]}
           text: {type: string}
           url: {type: string}
           kind: {type: string}
@@ -643,6 +643,7 @@ components:
             warnings: {type: array, items: {type: string}}
             before: {$ref: '#/components/schemas/WorkloadDefinition'}
             after: {$ref: '#/components/schemas/WorkloadDefinition'}
+            nextSlots: {type: array, items: {type: string, format: date-time}, description: 'In a dry run of a schedule, the times of its next runs.'}
             converted: {type: boolean, description: Whether `before` was converted from the older syntax.}
     ConvertedWorkload:
       description: '`definition` is the shortest form, and `complete` has every default.'
@@ -716,6 +717,7 @@ components:
         kind: {type: string}
         id: {type: string}
         rollbackVersion: {type: string, description: The version to which a rollback returns by default.}
+        rollbackRefusal: {type: string, description: Why there is no such version.}
         versions:
           type: array
           description: The current one first.

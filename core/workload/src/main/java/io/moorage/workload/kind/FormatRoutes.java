@@ -110,6 +110,8 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         if (dryRun) {
             before.ifPresent(old -> result.put("converted", old.converted()).set("before", old.definition()));
             result.set("after", after);
+            format.nextRuns(turn, after)
+                    .forEach(at -> result.withArrayProperty("nextSlots").add(at.toString()));
         } else if (Origin.of(after).source().flatMap(Owner::ofSource).isPresent()) {
             // The owner compares this with later reports, to see whether something else has changed the workload.
             describe(id).ifPresent(now -> result.put("revision", Revision.of(now.definition())));

@@ -1,5 +1,6 @@
 package io.moorage.workload.kind;
 
+import java.time.Instant;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
@@ -59,6 +60,12 @@ public interface KindFormat {
      * @param definition has {@code role} unless that is {@code *}
      */
     Prepared prepare(Change change, Values definition);
+
+    /** Returns when a {@link Prepared#definition} would run next, for a dry run. It is empty for work without a schedule. */
+    @Experimental(since = "0.6")
+    default List<Instant> nextRuns(Turn turn, ObjectNode definition) {
+        return List.of();
+    }
 
     /** Returns a stored workload, or empty if the ID is unknown. */
     Optional<Described> describe(Turn turn, String id);

@@ -31,7 +31,10 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
     Response list(Change change) {
         var all = all(change);
         var json = JsonText.object().put("kind", change.call().resource()).put("id", change.id());
-        versions.rollbackTarget(change.turn(), change.id()).ifPresent(name -> json.put("rollbackVersion", name));
+        versions.rollbackTarget(change.turn(), change.id())
+                .ifPresentOrElse(
+                        name -> json.put("rollbackVersion", name),
+                        () -> json.put("rollbackRefusal", versions.whyNoRollbackTarget(change.turn(), change.id())));
         var list = json.putArray("versions");
         for (int i = 0; i < all.size(); i++) {
             var version = all.get(i);
@@ -73,10 +76,7 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
         var name = arguments
                 .optionalText("to")
                 .or(() -> versions.rollbackTarget(change.turn(), id))
-                .orElseThrow(() -> new RejectedException(
-                        409,
-                        "Cannot roll back '%1$s': it has no earlier configuration that has worked. Correct the definition, or name a version from 'moor history %1$s'."
-                                .formatted(id)));
+                .orElseThrow(() -> new RejectedException(409, versions.whyNoRollbackTarget(change.turn(), id)));
         var before = all(change);
         var version = find(change, before, name);
         var sentences = new ArrayList<>(versions.rollBack(change, version));

@@ -50,6 +50,12 @@ public interface Versions {
     /** Returns the name of the version to which a rollback returns by default. */
     Optional<String> rollbackTarget(Turn turn, String id);
 
+    /** Returns the error for a rollback that names no version, while {@link #rollbackTarget} is empty. */
+    default String whyNoRollbackTarget(Turn turn, String id) {
+        return "Cannot roll back '%1$s': it has no earlier configuration that has worked. Correct the definition, or name a version from 'moor history %1$s'."
+                .formatted(id);
+    }
+
     /** Makes a listed version the current one, and keeps the number of instances. Returns warnings for the user. */
     List<String> rollBack(Change change, Version version);
 }

@@ -85,6 +85,12 @@ public final class Content {
         return this;
     }
 
+    /** Adds a button that downloads the declared outputs of a task that has saved them. */
+    public Content outputs(TaskOutput task) {
+        part("outputs", "").set("task", task.toJson());
+        return this;
+    }
+
     /** Adds a button that kills a task of the workload; see {@link KindPage#killingTasks}. */
     public Content kill(TaskId task) {
         part("kill", "").put("id", task.value());

@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import java.util.LinkedHashMap;
 import io.moorage.framework.model.Result;
 import io.moorage.service.engine.Commands.Change;
 import io.moorage.service.engine.stored.App;
@@ -301,15 +302,16 @@ final class DeploymentRunner {
     private void rollBack(Turn turn, Deployment failed) {
         var changes = new JointChange(state, turn).asRollback();
         restoreGroups(failed, changes);
+        var targets = new LinkedHashMap<App, App>();
         for (var step : failed.steps()) {
             if (step.action() != Action.StartApplication) {
-                before(failed, step)
-                        .ifPresent(before -> restored(failed, step, before)
-                                .ifPresent(target -> changes.wantAgain(
-                                        target,
-                                        keepingScale(target.definition()
-                                                .withInstances(
-                                                        before.definition().instances())))));
+                before(failed, step).ifPresent(before -> restored(failed, step, before).ifPresent(target -> {
+                    state.app(step.appId()).ifPresent(current -> targets.put(current, target));
+                    changes.wantAgain(
+                            target,
+                            keepingScale(target.definition()
+                                    .withInstances(before.definition().instances())));
+                }));
             } else if (step.stage() > failed.stage()) {
                 changes.remove(step.appId());
             }
@@ -317,6 +319,8 @@ final class DeploymentRunner {
         if (replace(failed, changes) instanceof Result.Refused<Change>(var refusal)) {
             state.put(
                     failed.with(false, failed.failure().map(text -> text + " Cannot roll back: " + refusal.message())));
+        } else {
+            targets.forEach(history::rolledBack);
         }
     }
 

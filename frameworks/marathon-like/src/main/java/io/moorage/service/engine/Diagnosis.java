@@ -40,17 +40,21 @@ final class Diagnosis {
         var offers = ledger.stream()
                 .flatMap(known -> known.sentences().stream().map(miss -> shortage(app, known) + miss))
                 .limit(1);
-        var causes = Stream.of(failingChecks(app, state.instances(app.id())).stream(), exit, offers)
+        var causes = Stream.of(
+                        failingChecks(app, state.instances(app.id())).stream(),
+                        exit,
+                        state.preparations().obstacle(app.id()).stream(),
+                        offers)
                 .flatMap(Function.identity())
                 .toList();
         return causes.isEmpty() ? "Its new instances have not started." : String.join(" ", causes);
     }
 
-    /** Offers do not show whether a quota has reduced them. */
+    /** Offers do not show whether an agent is too small, in use or limited by a quota. Only the master can tell. */
     private static String shortage(App app, OfferLedger ledger) {
         return Stream.of(Reason.CPUS, Reason.MEMORY, Reason.DISK, Reason.GPUS)
                         .anyMatch(ledger.rejectedLast()::containsKey)
-                ? "Role '%s' was at its quota limit, or the cluster was full: "
+                ? "No agent offered role '%s' enough resources: "
                         .formatted(app.definition().roles().role().value())
                 : "";
     }
@@ -78,9 +82,13 @@ final class Diagnosis {
                     .orElse("");
             sentences.add("%s not passing the health check%s%s."
                     .formatted(Explanation.instancesAre(unhealthy), checks, failure));
-            if (!failure.contains("status")
+            if (!failure.isEmpty()
+                    && !failure.contains("status")
                     && app.definition().tasks().stream().anyMatch(Diagnosis::checksListeningPort)) {
-                sentences.add("The program must listen on 0.0.0.0, at the port in $PORT.");
+                sentences.add(
+                        running.stream().anyMatch(Instance::failsChecks)
+                                ? "The program must listen on 0.0.0.0, at the port in $PORT."
+                                : "It may still be starting. If not, make it listen on 0.0.0.0, at the port in $PORT.");
             }
         }
         var unready = running.stream()

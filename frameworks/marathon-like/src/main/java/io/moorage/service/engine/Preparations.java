@@ -29,6 +29,9 @@ final class Preparations {
 
     private final Map<AppId, Preparing> apps = new HashMap<>();
 
+    /** For each app, the latest message of a starting task whose wait counts against the deadline. */
+    private final Map<AppId, TaskStatus> obstacles = new HashMap<>();
+
     private record Report(String message, Instant until) {}
 
     private static final class Preparing {
@@ -56,6 +59,9 @@ final class Preparations {
         // A reconciliation repeats the state without the agent's message.
         boolean repeated = status.source() == StatusSource.MASTER
                 && (status.state() == TaskState.TASK_STAGING || status.state() == TaskState.TASK_STARTING);
+        if (!repeated) {
+            noteObstacle(id, status, report.isEmpty());
+        }
         if (report.isEmpty() && (repeated || known == null || !known.reports.containsKey(status.taskId()))) {
             return false;
         }
@@ -67,6 +73,20 @@ final class Preparations {
                 .max(Comparator.naturalOrder())
                 .orElse(now);
         return true;
+    }
+
+    private void noteObstacle(AppId id, TaskStatus status, boolean counts) {
+        if (counts && status.state() == TaskState.TASK_STARTING && !status.message().isEmpty()) {
+            obstacles.put(id, status);
+        } else if (!obstacles.isEmpty()) {
+            obstacles.computeIfPresent(id, (app, known) -> known.taskId().equals(status.taskId()) ? null : known);
+        }
+    }
+
+    /** Returns what keeps an instance from starting, such as a missing secret. */
+    Optional<String> obstacle(AppId id) {
+        return Optional.ofNullable(obstacles.get(id))
+                .map(status -> "An instance could not start: %.300s".formatted(status.message()));
     }
 
     /** Returns the time up to which an instance is known to be prepared. */
@@ -105,5 +125,6 @@ final class Preparations {
 
     void remove(AppId id) {
         apps.remove(id);
+        obstacles.remove(id);
     }
 }

@@ -116,11 +116,26 @@ record VersionHistory(ServiceState state) {
                 .flatMap(version -> state.version(step.appId(), version));
     }
 
-    /** Returns the newest earlier configuration that has worked. */
+    /** Records that an app has automatically left a failed version for an earlier one. */
+    void rolledBack(App failed, App restored) {
+        state.app(failed.id())
+                .filter(app -> app.version().isAfter(failed.version()))
+                .ifPresent(app -> state.put(
+                        app.id(),
+                        state.history(app.id())
+                                .with(new AppHistory.Rollback(failed.version(), restored.version(), app.version()))));
+    }
+
+    /**
+     * Returns the newest earlier configuration that has worked. A user who wants to undo a failed update must not lose the version
+     * that an automatic rollback has already restored, so nothing older than that is returned.
+     */
     Optional<App> rollbackTarget(App app) {
         boolean restarting = !state.instances(app.id()).stream().allMatch(app::matches);
-        return state.history(app.id())
-                .healthy()
+        var history = state.history(app.id());
+        var oldest = history.rollbackOf(app).map(AppHistory.Rollback::restored).orElse(Instant.MIN);
+        return history.healthy()
+                .filter(version -> !version.isBefore(oldest))
                 .flatMap(version -> state.version(app.id(), version).stream())
                 .filter(earlier -> isOtherConfiguration(earlier.definition(), app.definition())
                         || (restarting && !earlier.configVersion().equals(app.configVersion())))

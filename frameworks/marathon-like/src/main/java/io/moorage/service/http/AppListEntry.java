@@ -1,5 +1,6 @@
 package io.moorage.service.http;
 
+import io.moorage.framework.model.Syntax;
 import io.moorage.api.TaskState;
 import io.moorage.service.engine.FinishedInstances;
 import io.moorage.service.engine.ServiceEngine;
@@ -42,7 +43,7 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
         for (var instance : engine.state().instances(app.id())) {
             ready += instance.works() ? 1 : 0;
             running += instance.running() ? 1 : 0;
-            unhealthy += instance.healthy().orElse(true) && !instance.serving().noLongerReady() ? 0 : 1;
+            unhealthy += instance.failsChecks() ? 1 : 0;
         }
         var entry = new ListEntry(app.id().value(), app.definition().roles().role(), ready, desired())
                 .task(app.definition().spec())
@@ -55,9 +56,26 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
         return problem.isPresent() ? problem.get() : withProgress(entry, ready);
     }
 
+    /** Returns whether all instances work, and not just for a moment of a crash loop. */
+    boolean hasRecovered() {
+        int ready = (int) engine.state().instances(app.id()).stream()
+                .filter(Instance::works)
+                .count();
+        return ready >= desired() && crash(ready).isEmpty();
+    }
+
     private void addEvents(ListEntry entry) {
         boolean first = engine.state().versions(app.id()).indexOf(app.configVersion()) == 0;
-        entry.event(app.configVersion(), false, first ? "was created" : "was updated or restarted");
+        var rollback = AutomaticRollback.current(engine, app);
+        if (rollback.isEmpty()) {
+            entry.event(app.configVersion(), false, first ? "was created" : "was updated or restarted");
+        } else {
+            entry.event(rollback.get().at(), true, "was rolled back automatically");
+            // An owner, such as an application, reports the failure as its own.
+            if (app.definition().owner().isEmpty()) {
+                entry.failedChange(rollback.get().at(), rollback.get().sentence());
+            }
+        }
         if (app.lastScalingAt().isAfter(app.configVersion())) {
             entry.event(app.lastScalingAt(), false, "was scaled to " + desired());
         }
@@ -147,7 +165,11 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
             if (app.definition().lifecycle().upgrade().minimumHealthCapacity() > 0
                     && !app.definition().everyAgent()
                     && instances.stream().anyMatch(instance -> !instance.stopping() && !app.matches(instance))) {
-                entry.alternativeFix("lower 'minimumHealthCapacity' so that an old instance stops first");
+                entry.alternativeFix("lower '%s' so that an old instance stops first"
+                        .formatted(
+                                Syntax.of(app.definition().spec()) == Syntax.FORMAT
+                                        ? "update.keep"
+                                        : "minimumHealthCapacity"));
             }
         } else {
             engine.resizeWait(app.id())

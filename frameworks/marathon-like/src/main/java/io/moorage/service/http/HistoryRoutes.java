@@ -78,6 +78,7 @@ record HistoryRoutes(ServiceEngine engine) {
         if (target.isEmpty()) {
             var message = named.map(
                             version -> "App '%s' has no version '%.60s' to roll back to.".formatted(app.id(), version))
+                    .or(() -> AutomaticRollback.current(engine, app).map(rollback -> rollback.refusal(app)))
                     .orElse(
                             "Cannot roll back '%s': no earlier configuration has worked. Correct the definition, or name a version with --to."
                                     .formatted(app.id()));

@@ -53,7 +53,7 @@ record InstanceTab(ServiceEngine engine, App app) {
         if (instance.works()) {
             return instance.checked() ? "healthy" : "running";
         }
-        return instance.healthy().orElse(true) && !instance.serving().noLongerReady() ? "starting" : "unhealthy";
+        return instance.failsChecks() ? "unhealthy" : "starting";
     }
 
     private PageTable<Instance> table(List<Instance> instances) {

@@ -82,6 +82,16 @@ final class ProgressJson {
                         .put("message", outcome.failure().orElseThrow()));
     }
 
+    /** Describes the failed update that explains the app's present configuration. */
+    static Optional<String> failure(ServiceEngine engine, App app) {
+        var failure = recentFailure(engine, app);
+        return AutomaticRollback.current(engine, app)
+                .filter(rollback -> failure.stream().allMatch(failed -> failed.version().isBefore(rollback.at())))
+                .map(AutomaticRollback::sentence)
+                .or(() -> failure.map(outcome -> "The deployment of version %s failed: %s"
+                        .formatted(Timestamps.print(outcome.version()), outcome.failure().orElseThrow())));
+    }
+
     /** A failure is of interest until the version after its rollback. */
     static Optional<AppHistory.Outcome> recentFailure(ServiceEngine engine, App app) {
         return engine.state().versions(app.id()).reversed().stream()

@@ -38,13 +38,7 @@ record ServiceDetails(ServiceEngine engine, ServiceKind.Sources sources, Turn tu
                         .formatted(Timestamps.print(app.version()), Timestamps.print(app.configVersion())));
         images(report);
         progress.deploymentSummary().ifPresent(text -> report.detail("deployment", text));
-        ProgressJson.recentFailure(engine, app)
-                .ifPresent(outcome -> report.detail(
-                        "failed",
-                        "version %s: %s"
-                                .formatted(
-                                        Timestamps.print(outcome.version()),
-                                        outcome.failure().orElseThrow())));
+        ProgressJson.failure(engine, app).ifPresent(text -> report.detail("failed", text));
         engine.explain(app, turn.now()).nextTryAt().ifPresent(at -> report.detail("next retry", Timestamps.print(at)));
         var discovery = sources.discovery().apply(turn, app);
         addresses(report, discovery, progress.asleep());

@@ -170,6 +170,7 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
 
     private static void addTasks(Workload workload, App app, Instance instance) {
         var health = instance.healthy()
+                .filter(any -> !instance.startsSlowly())
                 .map(healthy -> healthy ? "healthy" : "unhealthy")
                 .orElse("unknown");
         var checked = instance.checked() ? health : "";

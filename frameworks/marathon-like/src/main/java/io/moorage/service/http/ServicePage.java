@@ -83,7 +83,7 @@ record ServicePage(ServiceEngine engine, App app, Instant now) {
                         "/v2/discovery/apps%s?addressLists=true&logins=true".formatted(app.id()),
                         app.id().taskName().replace('.', '-') + ".marathon.mesos");
         addControls(page);
-        addProblems(page, explanation, progress);
+        addProblems(page, explanation);
         progress.optional("deployment").ifPresent(deployment -> addDeployment(page, deployment, explanation));
         var crash = currentCrash(explanation, progress);
         crash.ifPresent(exit -> page.failure(exit.sentence(), Optional.of(output(exit))));
@@ -146,12 +146,8 @@ record ServicePage(ServiceEngine engine, App app, Instant now) {
         }
     }
 
-    private static void addProblems(Page page, Explanation explanation, JsonNode progress) {
-        progress.optional("failedDeployment")
-                .ifPresent(failure -> page.notice("The deployment of version %s failed: %s"
-                        .formatted(
-                                failure.path("version").asText(),
-                                failure.path("message").asText())));
+    private void addProblems(Page page, Explanation explanation) {
+        ProgressJson.failure(engine, app).ifPresent(page::notice);
         explanation
                 .nextTryAt()
                 .ifPresent(at -> page.advice(
@@ -170,7 +166,9 @@ record ServicePage(ServiceEngine engine, App app, Instant now) {
         return explanation.exits().stream()
                 .findFirst()
                 .filter(exit -> !exit.at().isBefore(since))
-                .filter(exit -> unsettled || exit.at().plus(RECENT_EXIT).isAfter(now));
+                .filter(exit -> unsettled
+                        || (exit.at().plus(RECENT_EXIT).isAfter(now)
+                                && !new AppListEntry(engine, app, now).hasRecovered()));
     }
 
     private void addDeployment(Page page, JsonNode deployment, Explanation explanation) {

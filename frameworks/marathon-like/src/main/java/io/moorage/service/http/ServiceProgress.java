@@ -79,7 +79,7 @@ final class ServiceProgress {
             return finished() ? "finished" : "suspended";
         }
         if (count("Unhealthy") > 0) {
-            return "unhealthy";
+            return instances.stream().anyMatch(Instance::failsChecks) ? "unhealthy" : "starting";
         }
         if (count("Staged") > 0) {
             return "starting";

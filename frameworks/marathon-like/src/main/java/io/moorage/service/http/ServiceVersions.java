@@ -25,19 +25,33 @@ record ServiceVersions(ServiceEngine engine) implements Versions {
     }
 
     private Version version(App app) {
-        var outcome = engine.state().history(app.id()).outcome(app.version()).filter(known -> !known.brief());
+        var history = engine.state().history(app.id());
+        var outcome = history.outcome(app.version()).filter(known -> !known.brief());
+        var failure = AutomaticRollback.from(history, app.version())
+                .map(AutomaticRollback::sentence)
+                .or(() -> outcome.flatMap(Outcome::failure));
+        boolean automatic =
+                history.rollbacks().stream().anyMatch(rollback -> rollback.version().equals(app.version()));
         return new Version(
                 Timestamps.print(app.version()),
                 Optional.of(app.version()),
-                engine.state().author(app),
+                automatic ? Optional.of(AutomaticRollback.AUTHOR) : engine.state().author(app),
                 StoredForm.of(app.definition()),
-                outcome.map(known -> known.failure().isPresent() ? "failed" : "healthy"),
-                outcome.flatMap(Outcome::failure));
+                failure.isPresent() ? Optional.of("failed") : outcome.map(known -> "healthy"),
+                failure);
     }
 
     @Override
     public Optional<String> rollbackTarget(Turn turn, String id) {
         return engine.deployments().rollbackTarget(turn, app(id)).map(target -> Timestamps.print(target.version()));
+    }
+
+    @Override
+    public String whyNoRollbackTarget(Turn turn, String id) {
+        var app = app(id);
+        return AutomaticRollback.current(engine, app)
+                .map(rollback -> rollback.refusal(app))
+                .orElseGet(() -> Versions.super.whyNoRollbackTarget(turn, id));
     }
 
     @Override

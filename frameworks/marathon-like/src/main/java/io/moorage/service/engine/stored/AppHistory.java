@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param finished the instances that are not replaced
  * @param asleep has no effect on other versions than its own
  * @param provenCanaries the version whose canaries were available when the service fell asleep
+ * @param rollbacks the automatic ones, the newest first
  */
 public record AppHistory(
         Optional<LaunchDelay> delay,
@@ -26,6 +27,7 @@ public record AppHistory(
         Optional<Finished> finished,
         Optional<Asleep> asleep,
         Optional<Instant> provenCanaries,
+        List<Rollback> rollbacks,
         @JsonUnwrapped ImageDigests digests) {
     /** The number of versions of an app that are kept. */
     public static final int VERSIONS_MAX = 50;
@@ -38,6 +40,7 @@ public record AppHistory(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            List.of(),
             ImageDigests.NONE);
 
     /**
@@ -46,6 +49,13 @@ public record AppHistory(
      * @param brief whether it was replaced before it had worked long enough to count as healthy
      */
     public record Outcome(Instant version, Optional<String> failure, boolean brief) {}
+
+    /**
+     * An automatic return to an earlier version.
+     *
+     * @param version the new version, which has the definition of {@code restored}
+     */
+    public record Rollback(Instant failed, Instant restored, Instant version) {}
 
     /** The number of a version's instances that exited with code 0. */
     public record Finished(Instant version, @Always int count) {}
@@ -62,33 +72,34 @@ public record AppHistory(
     public AppHistory {
         exits = List.copyOf(exits);
         outcomes = List.copyOf(outcomes);
+        rollbacks = List.copyOf(rollbacks);
     }
 
     public AppHistory with(Exit exit) {
         var kept = new ArrayList<Exit>();
         kept.add(exit);
         exits.stream().limit(EXITS_MAX - 1).forEach(kept::add);
-        return new AppHistory(delay, kept, outcomes, finished, asleep, provenCanaries, digests);
+        return new AppHistory(delay, kept, outcomes, finished, asleep, provenCanaries, rollbacks, digests);
     }
 
     public AppHistory with(Optional<LaunchDelay> changed) {
-        return new AppHistory(changed, exits, outcomes, finished, asleep, provenCanaries, digests);
+        return new AppHistory(changed, exits, outcomes, finished, asleep, provenCanaries, rollbacks, digests);
     }
 
     public AppHistory withSleep(Optional<Asleep> changed) {
-        return new AppHistory(delay, exits, outcomes, finished, changed, provenCanaries, digests);
+        return new AppHistory(delay, exits, outcomes, finished, changed, provenCanaries, rollbacks, digests);
     }
 
     public AppHistory withProvenCanaries(Instant version) {
-        return new AppHistory(delay, exits, outcomes, finished, asleep, Optional.of(version), digests);
+        return new AppHistory(delay, exits, outcomes, finished, asleep, Optional.of(version), rollbacks, digests);
     }
 
     public AppHistory with(ImageDigests changed) {
-        return new AppHistory(delay, exits, outcomes, finished, asleep, provenCanaries, changed);
+        return new AppHistory(delay, exits, outcomes, finished, asleep, provenCanaries, rollbacks, changed);
     }
 
     public AppHistory with(Finished changed) {
-        return new AppHistory(delay, exits, outcomes, Optional.of(changed), asleep, provenCanaries, digests);
+        return new AppHistory(delay, exits, outcomes, Optional.of(changed), asleep, provenCanaries, rollbacks, digests);
     }
 
     public AppHistory with(Outcome outcome) {
@@ -99,7 +110,20 @@ public record AppHistory(
                 kept.add(earlier);
             }
         }
-        return new AppHistory(delay, exits, kept, finished, asleep, provenCanaries, digests);
+        return new AppHistory(delay, exits, kept, finished, asleep, provenCanaries, rollbacks, digests);
+    }
+
+    public AppHistory with(Rollback rollback) {
+        // Each one stands for two versions.
+        var kept = Stream.concat(Stream.of(rollback), rollbacks.stream())
+                .limit(VERSIONS_MAX / 2)
+                .toList();
+        return new AppHistory(delay, exits, outcomes, finished, asleep, provenCanaries, kept, digests);
+    }
+
+    /** Returns the automatic rollback after which the app has not been updated or restarted. */
+    public Optional<Rollback> rollbackOf(App app) {
+        return rollbacks.stream().findFirst().filter(last -> !app.configVersion().isAfter(last.version));
     }
 
     /** Replaces or removes an outcome, and keeps the order. */
@@ -107,7 +131,7 @@ public record AppHistory(
         var all = outcomes.stream()
                 .flatMap(one -> one.equals(outcome) ? changed.stream() : Stream.of(one))
                 .toList();
-        return new AppHistory(delay, exits, all, finished, asleep, provenCanaries, digests);
+        return new AppHistory(delay, exits, all, finished, asleep, provenCanaries, rollbacks, digests);
     }
 
     public Optional<Outcome> outcome(Instant version) {

@@ -177,6 +177,19 @@ public record Instance(
         return serves() && (!checked || healthy.orElse(false));
     }
 
+    /** Returns whether its agent reports a failing health check only to explain a slow start, without counting the failure. */
+    public boolean startsSlowly() {
+        var results = details.healthResults();
+        return !healthy.orElse(true)
+                && results.stream().allMatch(result -> result.consecutiveFailures() == 0)
+                && results.stream().anyMatch(result -> !result.alive() && result.lastFailure().isPresent());
+    }
+
+    /** Returns whether a check fails that should pass by now. */
+    public boolean failsChecks() {
+        return (!healthy.orElse(true) && !startsSlowly()) || serving.noLongerReady();
+    }
+
     /** Returns whether it gets traffic. One slow check must not cut off an instance, which may be the only one. */
     public boolean serves() {
         return running() && fitToServe();
