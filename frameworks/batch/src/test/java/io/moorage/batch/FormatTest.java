@@ -85,6 +85,17 @@ class FormatTest {
     }
 
     @Test
+    void shouldNotWarnThatTheJobOfAnApplicationRunsAgain() {
+        apply("job", "'command':'x','source':'owner:application:shop'");
+        host.runAll();
+
+        assertThat(apply("job", "'command':'y','source':'owner:application:shop'")
+                        .path("warnings"))
+                .isEmpty();
+        assertThat(host.start()).containsExactly("j");
+    }
+
+    @Test
     void shouldRunAChangedFileAgainOnlyWhenTheJobIsNotRunning() {
         apply("job", "'command':'x','cpus':100");
         assertThat(host.start()).isEmpty();

@@ -431,6 +431,7 @@ public final class BatchState {
         job.end(at);
         ports.changed(job);
         if (at.isEmpty()) {
+            job.firstStartedAt(job.firstStartedAt().or(job::startedAt));
             job.start(job.live().stream().map(LiveTask::launchedAt).findFirst());
         }
         changedCourses.add(job.id());

@@ -79,6 +79,7 @@ public final class Job {
     private boolean preempted;
     private boolean hasResultFiles;
     private Optional<Instant> startedAt = Optional.empty();
+    private Optional<Instant> firstStartedAt = Optional.empty();
     private Optional<Instant> endedAt = Optional.empty();
     private Optional<Backoff> pause = Optional.empty();
     private String lastHost = "";
@@ -137,6 +138,15 @@ public final class Job {
     /** Returns the time of the first launch since the job was submitted, or retried after it had finished. */
     public Optional<Instant> startedAt() {
         return startedAt;
+    }
+
+    /** Returns the time of its very first launch, if it has been retried after it had finished. */
+    public Optional<Instant> firstStartedAt() {
+        return firstStartedAt;
+    }
+
+    void firstStartedAt(Optional<Instant> at) {
+        firstStartedAt = at;
     }
 
     /** When its last task ended, unless it has been asked for more since. */
@@ -339,6 +349,13 @@ public final class Job {
     public int tries(int ordinal) {
         var chunk = chunkOf(ordinal);
         return chunk == null ? 0 : chunk.tries(at(ordinal));
+    }
+
+    /** Returns how often a task was launched in all. A job with {@code reuse} numbers only its slots, so it has only the tries. */
+    public int attempts(int ordinal) {
+        return definition.reuse()
+                ? tries(ordinal) + (live(ordinal).isPresent() ? 1 : 0)
+                : live(ordinal).map(LiveTask::launch).orElse(launches(ordinal));
     }
 
     int launches(int ordinal) {

@@ -10,12 +10,15 @@ import io.moorage.api.ExitStatus;
 public record Outcome(Kind kind, int detail) {
     public static final Outcome NONE = new Outcome(Kind.NONE, 0);
 
+    /** The command succeeded, but its declared outputs are missing or too large. An earlier release can read this as a failure. */
+    public static final Outcome OUTPUTS_UNSAVED = new Outcome(Kind.EXITED, 0);
+
     /** Each has its number on disk, which never changes. */
     public enum Kind {
         /** Not yet: it waits, or is under way. */
         NONE(0),
         SUCCEEDED(1),
-        /** With a code other than 0. */
+        /** With a code other than 0, or without its outputs. */
         EXITED(2),
         SIGNALLED(3),
         OUT_OF_MEMORY(4),
@@ -67,11 +70,16 @@ public record Outcome(Kind kind, int detail) {
         };
     }
 
+    /** Returns the code of a task that has {@link Kind#EXITED}, as its agent reported it. It is never that of a success. */
+    public int exitCode() {
+        return Math.max(1, detail);
+    }
+
     public String sentence() {
         return switch (kind) {
             case NONE -> "has not finished";
             case SUCCEEDED -> "succeeded";
-            case EXITED -> "exited with code " + detail;
+            case EXITED -> detail == 0 ? "ran to its end, but its outputs cannot be saved" : "exited with code " + detail;
             case SIGNALLED -> "was killed by signal " + detail;
             case OUT_OF_MEMORY -> "was killed for exceeding its memory limit";
             case TIMED_OUT -> "was killed for exceeding its time limit";

@@ -78,6 +78,7 @@ final class StateCodec {
     static ObjectNode writeCourse(Job job) {
         var json = begin(VERSION).put("removing", job.removing());
         job.startedAt().ifPresent(at -> time(json, "startedAt", at));
+        job.firstStartedAt().ifPresent(at -> time(json, "firstStartedAt", at));
         job.endedAt().ifPresent(at -> time(json, "endedAt", at));
         job.laterTags()
                 .forEach((launch, tag) -> json.withObjectProperty("laterTags").put(launch.toString(), tag));
@@ -122,6 +123,7 @@ final class StateCodec {
         into.preemptions().read(json.path("preemptions"));
         into.laterEvictions().read(json.path("laterEvictions"));
         into.start(optionalTime(json, "startedAt"));
+        into.firstStartedAt(optionalTime(json, "firstStartedAt"));
         into.restore(json.path("removing").asBoolean(), optionalTime(json, "endedAt"), agents);
     }
 

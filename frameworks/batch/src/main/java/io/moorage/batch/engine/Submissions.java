@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.workload.child.Owner;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobFormatWriter;
@@ -151,7 +152,14 @@ public final class Submissions {
                     "Cannot change '%s': other jobs wait for it, so it must not wait for them or become a workflow.",
                     id);
         }
-        var warnings = existing.stream().allMatch(Job::over)
+        // An owner, such as an application with its migration, runs its jobs again with every change.
+        boolean owned = given.getFirst()
+                .spec()
+                .options()
+                .origin()
+                .flatMap(origin -> origin.source().flatMap(Owner::ofSource))
+                .isPresent();
+        var warnings = !owned && existing.stream().allMatch(Job::over)
                 ? List.of(
                         "'%s' has finished with another definition. It runs again, and its earlier results are discarded."
                                 .formatted(id))

@@ -24,6 +24,9 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     /** Agents that drop tasks before they run bound by nothing else how fast that is repeated. */
     static final BackoffPolicy PAUSES = new BackoffPolicy(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
 
+    /** The start of an agent's message for a task that it fails with exit code 1 because of its outputs. */
+    private static final String OUTPUTS_UNSAVED = "The command succeeded, but its outputs cannot be saved: ";
+
     private final BatchState state;
 
     TaskFacts(BatchState state) {
@@ -138,6 +141,9 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         if (end.cause() == TaskEnd.Cause.TIME_LIMIT) {
             return Outcome.of(Outcome.Kind.TIMED_OUT);
         }
+        if (end.result() == TaskEnd.Result.FAILED && status.message().startsWith(OUTPUTS_UNSAVED)) {
+            return Outcome.OUTPUTS_UNSAVED;
+        }
         return switch (end.result()) {
             case SUCCEEDED -> Outcome.of(Outcome.Kind.SUCCEEDED);
             case KILLED -> Outcome.of(late(task, now) ? Outcome.Kind.TIMED_OUT : Outcome.Kind.KILLED);
@@ -219,7 +225,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
             case NONE, SUCCEEDED -> false;
             case EXITED ->
                 tries < policy.attempts()
-                        && (policy.exitCodes().isEmpty() || policy.exitCodes().contains(outcome.detail()));
+                        && (policy.exitCodes().isEmpty() || policy.exitCodes().contains(outcome.exitCode()));
             case TIMED_OUT ->
                 policy.timedOut()
                         && tries < policy.attempts()
@@ -256,9 +262,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     static void note(Turn turn, Job job, LiveTask task, Outcome outcome, String message) {
         int index = job.definition().work().range().index(task.ordinal());
         boolean repeats = outcome.detail() != 0 && ExitMessages.onlyStatesExit(message);
-        var suffix = message.isEmpty() || repeats
-                ? "."
-                : ": " + (message.length() > 300 ? message.substring(0, 300) : message);
+        var suffix = message.isEmpty() || repeats ? "." : ": %.300s".formatted(message.replace(OUTPUTS_UNSAVED, ""));
         job.failed(new Job.Failure(
                 index,
                 task.taskId(),

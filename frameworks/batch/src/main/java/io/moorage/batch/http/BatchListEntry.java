@@ -1,5 +1,6 @@
 package io.moorage.batch.http;
 
+import java.util.stream.IntStream;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
 import io.moorage.batch.engine.Outcome;
@@ -76,7 +77,12 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
                 .ifPresent(agent -> entry.column("agentId", agent.value()).column("host", job.lastHost()));
         var outcome = job.outcome(0);
         switch (outcome.kind()) {
-            case SUCCEEDED, EXITED -> entry.column("code", outcome.detail());
+            case SUCCEEDED, EXITED -> {
+                // Without a code, the run shows its message, which names the missing output.
+                if (!outcome.equals(Outcome.OUTPUTS_UNSAVED)) {
+                    entry.column("code", outcome.detail());
+                }
+            }
             case SIGNALLED -> entry.column("signal", outcome.detail());
             case OUT_OF_MEMORY -> entry.column("outOfMemory", "true");
             case TIMED_OUT, UNKNOWN -> entry.column("outcome", JobJson.name(outcome.kind()));
@@ -140,18 +146,34 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
 
     private String failures() {
         long failed = sum(Job::failed);
-        var latest = latestFailure();
-        if (failed == 1 && sum(Job::tasks) == 1 && latest.isPresent()) {
-            return latest.get().sentence();
+        if (failed == 0) {
+            return "";
         }
-        return failed == 0
-                ? ""
-                : "%d of %d failed. %s"
-                        .formatted(
-                                failed,
-                                sum(Job::tasks),
-                                latest.map(Job.Failure::sentence).orElse(""))
-                        .strip();
+        var cause = jobs.stream()
+                .filter(job -> job.failed() > 0)
+                .max(Comparator.comparing(job -> job.failures().stream()
+                        .findFirst()
+                        .map(Job.Failure::at)
+                        .orElse(Instant.MIN)))
+                .map(BatchListEntry::failure)
+                .orElseThrow();
+        return sum(Job::tasks) == 1 ? cause : "%d of %d failed. %s".formatted(failed, sum(Job::tasks), cause);
+    }
+
+    /** After a failover, only the stored outcomes are known. */
+    private static String failure(Job job) {
+        var sentence = job.failures().stream()
+                .findFirst()
+                .map(Job.Failure::sentence)
+                .orElseGet(() -> IntStream.range(0, job.tasks())
+                        .filter(ordinal -> job.kind(ordinal).failed())
+                        .mapToObj(ordinal -> "Task %d %s."
+                                .formatted(
+                                        job.definition().work().range().index(ordinal),
+                                        job.outcome(ordinal).sentence()))
+                        .findFirst()
+                        .orElseThrow());
+        return job.definition().step().map(step -> "Step %s: ".formatted(step.name())).orElse("") + sentence;
     }
 
     private long sum(ToLongFunction<Job> count) {

@@ -1,5 +1,6 @@
 package io.moorage.batch.http;
 
+import java.util.Comparator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
@@ -102,7 +103,7 @@ record BatchPage(BatchEngine engine, Turn turn, String id, List<Job> jobs) {
                         .map(text -> workflow ? job.step().name() + ": " + text : text))
                 .limit(SENTENCES_MAX)
                 .forEach(sentence -> page.reason(sentence).waiting());
-        page.card("Progress").line(progress(summary));
+        page.card("Progress").line(progress(summary, jobs));
         var steps = summary.path("steps").valueStream().toList();
         if (workflow) {
             var tab = page.tab("steps", "Steps").table(stepTable(steps));
@@ -137,6 +138,10 @@ record BatchPage(BatchEngine engine, Turn turn, String id, List<Job> jobs) {
     }
 
     static Content progress(JsonNode job) {
+        return progress(job, List.of());
+    }
+
+    private static Content progress(JsonNode job, List<Job> members) {
         int tasks = job.path("tasks").asInt();
         int succeeded = job.path("succeeded").asInt();
         var segments = List.of(
@@ -162,23 +167,42 @@ record BatchPage(BatchEngine engine, Turn turn, String id, List<Job> jobs) {
                     Duration.ofSeconds((long) Math.ceil(job.path("secondsLeft").asDouble()));
             content.text("About").duration(left).text("left");
         }
-        time(job, "startedAt")
+        var retried = members.stream().flatMap(one -> one.firstStartedAt().stream()).toList();
+        Stream.concat(retried.stream(), time(job, "startedAt").stream())
+                .min(Comparator.naturalOrder())
                 .flatMap(start -> time(job, "endedAt").map(end -> Duration.between(start, end)))
-                .ifPresent(took -> content.text("Took").duration(took));
+                .ifPresent(took -> content.text("Took")
+                        .duration(took)
+                        .text(retried.isEmpty() ? "" : "from its first attempt to its last"));
         return content;
     }
 
-    private static PageTable<JsonNode> stepTable(List<JsonNode> steps) {
+    private PageTable<JsonNode> stepTable(List<JsonNode> steps) {
         return new PageTable<JsonNode>("Steps", () -> steps, BatchPage::name)
                 .column("Step", BatchPage::link, BatchPage::name)
                 .column(
                         "Status",
                         step -> new Content().status(step.path("state").asText()),
                         step -> step.path("state").asText())
-                .column("Progress", BatchPage::progress)
+                .column("Progress", step -> progress(step, jobsOf(step)))
                 .column("Runs", step -> Content.of(condition(step)))
-                .column("Outputs", step -> Content.of(String.join(", ", texts(step, "outputs"))))
+                .column("Outputs", this::outputs)
                 .column("Actions", BatchPage::rerun);
+    }
+
+    /** The outputs of an array are in the table of tasks. */
+    private Content outputs(JsonNode step) {
+        var cell = Content.of(String.join(", ", texts(step, "outputs")));
+        TaskRoutes.rows(jobsOf(step).stream().filter(job -> job.tasks() == 1).toList())
+                .flatMap(row -> TaskTab.savedOutputs(row).stream())
+                .forEach(cell::outputs);
+        return cell;
+    }
+
+    private List<Job> jobsOf(JsonNode step) {
+        return jobs.stream()
+                .filter(job -> job.id().equals(step.path("id").asText()))
+                .toList();
     }
 
     private static Content rerun(JsonNode step) {

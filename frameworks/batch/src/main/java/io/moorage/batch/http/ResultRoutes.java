@@ -94,7 +94,7 @@ record ResultRoutes(BatchEngine engine) {
         var outcome = job.outcome(ordinal);
         switch (outcome.kind()) {
             case SUCCEEDED -> json.put("exitCode", 0);
-            case EXITED -> json.put("exitCode", outcome.detail());
+            case EXITED -> json.put("exitCode", outcome.exitCode());
             case SIGNALLED -> json.put("signal", outcome.detail());
             case NONE, OUT_OF_MEMORY, TIMED_OUT, KILLED, NOT_STARTED, UNKNOWN -> {}
         }
@@ -102,7 +102,11 @@ record ResultRoutes(BatchEngine engine) {
             json.put("outcome", JobJson.name(outcome.kind()));
             json.put("sentence", "Task %d %s.".formatted(index, outcome.sentence()));
         }
-        json.put("tries", job.tries(ordinal) + (state.equals("live") ? 1 : 0));
+        int tries = job.tries(ordinal) + (state.equals("live") ? 1 : 0);
+        json.put("tries", tries);
+        if (job.attempts(ordinal) > tries) {
+            json.put("launches", job.attempts(ordinal));
+        }
         if (job.definition().claim().revocable()) {
             json.put("revocable", job.revocable(ordinal)).put("evictions", job.evictions(ordinal));
         }

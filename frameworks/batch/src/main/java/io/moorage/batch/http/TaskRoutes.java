@@ -70,6 +70,10 @@ record TaskRoutes(BatchEngine engine) {
             return job.tries(ordinal) + (state.equals("live") ? 1 : 0);
         }
 
+        int attempts() {
+            return job.attempts(ordinal);
+        }
+
         String text() {
             var text = new StringBuilder()
                     .append(index())

@@ -1,5 +1,6 @@
 package io.moorage.batch.http;
 
+import io.moorage.batch.engine.Outcome;
 import io.moorage.batch.engine.Job;
 import io.moorage.batch.http.TaskRoutes.Row;
 import io.moorage.workload.page.Button;
@@ -30,7 +31,7 @@ record TaskTab(List<Job> jobs) {
                 .status(Row::status, TaskRoutes.STATUSES)
                 .sortedByStatus()
                 .column("Result", row -> Content.of(result(row)))
-                .column("Attempts", row -> Content.of(Integer.toString(row.tries())), Row::tries)
+                .column("Attempts", row -> Content.of(Integer.toString(row.attempts())), Row::attempts)
                 .column("Actions", TaskTab::buttons)
                 .search(Row::text);
     }
@@ -42,6 +43,15 @@ record TaskTab(List<Job> jobs) {
     }
 
     private static String result(Row row) {
+        var outcome = row.job().outcome(row.ordinal());
+        // Only the agent's message names the missing output, or why the task could not start.
+        var detailed = row.job().failures().stream()
+                .filter(any -> outcome.equals(Outcome.OUTPUTS_UNSAVED) || outcome.kind() == Outcome.Kind.NOT_STARTED)
+                .filter(failure -> row.job().lastTaskId(row.ordinal()).equals(Optional.of(failure.taskId())))
+                .findFirst();
+        if (detailed.isPresent()) {
+            return detailed.get().sentence();
+        }
         var json = row.toJson();
         return json.path("sentence").asText(json.has("exitCode") ? "Exit code " + json.path("exitCode") : "");
     }
@@ -56,7 +66,20 @@ record TaskTab(List<Job> jobs) {
                     .argument("indices", row.index() + "-" + row.index()));
         }
         output(row).ifPresent(buttons::logs);
+        savedOutputs(row).ifPresent(buttons::outputs);
         return buttons;
+    }
+
+    /** Returns the task if it is certain to have saved outputs. */
+    static Optional<TaskOutput> savedOutputs(Row row) {
+        var job = row.job().definition();
+        return row.status().equals("succeeded")
+                        && !job.reuse()
+                        && !job.outputs().isEmpty()
+                        && job.savesOutputs(row.ordinal())
+                        && job.needsAllOutputs(row.ordinal())
+                ? output(row)
+                : Optional.empty();
     }
 
     private static Optional<TaskOutput> output(Row row) {
