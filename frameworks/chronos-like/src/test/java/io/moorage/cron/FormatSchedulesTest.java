@@ -65,6 +65,29 @@ class FormatSchedulesTest extends CronScenario {
     }
 
     @Test
+    void shouldListTheNextRunsInADryRun() {
+        var job = "{'moorage':1,'kind':'job','id':'a','command':'x','schedule':'30 * * * *'}".replace('\'', '"');
+
+        assertThat(host.request("PUT", KIND + "?dryRun=true", job).body().toUtf8())
+                .contains("nextSlots", "2026-01-01T00:30:00Z", "2026-01-01T04:30:00Z");
+    }
+
+    @Test
+    void shouldNotAnswerInTheWordsOfChronos() {
+        apply("'@daily'");
+        host.request("POST", KIND + "/a?action=run", "{}");
+        assertThat(host.request("POST", KIND + "/a?action=run", "{}").body().toUtf8())
+                .contains("does not let runs overlap")
+                .doesNotContain("concurrent");
+
+        batch.running();
+        batch.end("succeeded", Map.of());
+        host.request("POST", KIND + "/a?action=pause", "{}");
+        assertThat(host.get(KIND + "?view=rows&id=a").at("/workloads/0/message").asText())
+                .isEqualTo("The job is suspended.");
+    }
+
+    @Test
     void shouldAcceptTheFileOfAScheduleThatHasEnded() {
         apply("'R1/2026-01-01T00:01:00Z/P1D'");
         host.advance(MINUTE);

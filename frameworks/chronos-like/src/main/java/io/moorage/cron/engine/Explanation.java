@@ -79,7 +79,7 @@ final class Explanation {
             return "The schedule has ended; the job will no longer run automatically.";
         }
         if (job.disabled()) {
-            return "The job is disabled.";
+            return "The job is suspended.";
         }
         return switch (job.definition().trigger()) {
             case Trigger.Scheduled scheduled ->

@@ -77,13 +77,13 @@ public sealed interface HistoryEntry {
 
     /** Why nothing was launched. */
     enum Reason {
-        LATE("The run was overdue by more than 'epsilon', for example after an outage."),
+        LATE("The run was overdue for longer than the job allows, for example after an outage."),
         CONCURRENT(
-                "The previous run was still active (running, or waiting for an offer or a retry) and 'concurrent' is false."),
+                "The previous run was still active (running, or waiting for an offer or a retry) and the job does not let runs overlap."),
         TOGETHER(
-                "Several runs were overdue at once, for example after an outage. An earlier run took precedence because 'concurrent' is false."),
+                "Several runs were overdue at once, for example after an outage. An earlier run took precedence because the job does not let runs overlap."),
         SUPERSEDED("A later run was also due, and 'missedRuns' is 'latest' or 'overlap' is 'replace'."),
-        DISABLED("The job was disabled."),
+        DISABLED("The job was suspended."),
         TOO_MANY("The limit on pending and active runs was reached."),
         CANCELLED("The run was cancelled before launch."),
         RESTORED("The cluster was restored from a backup, so the run may already have happened.");

@@ -1,5 +1,7 @@
 package io.moorage.cron.http;
 
+import io.moorage.workload.json.Problems;
+import io.moorage.workload.json.Dialect;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.cron.engine.Commands;
@@ -77,6 +79,15 @@ record CronFormat(CronEngine engine, BatchChecks checks, Duration retryAfter) im
                         ? List.of("'%1$s' stays suspended. Resume it with 'moor jobs %1$s --resume'."
                                 .formatted(admitted.name()))
                         : List.of());
+    }
+
+    @Override
+    public List<Instant> nextRuns(Turn turn, ObjectNode definition) {
+        var values = JobFormatReader.table(definition).read(definition.deepCopy(), new Problems(Dialect.NATIVE));
+        return JobFormatReader.read(values, List.of(), turn.now())
+                .flatMap(job -> engine.commands().preview(turn, job, Map.of()).toOptional())
+                .map(job -> job.nextSlots(JobJson.SLOTS_SHOWN))
+                .orElse(List.of());
     }
 
     /** A stored schedule that has ended is accepted again, so that its file can still be applied. */

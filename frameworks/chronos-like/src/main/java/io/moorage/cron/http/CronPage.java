@@ -40,7 +40,7 @@ record CronPage(CronEngine engine, Turn turn, Job job) {
                         moorage: 1
                         kind: job
                         id: nightly
-                        schedule: 0 3 * * *
+                        schedule: "0 3 * * *"
                         command: date
                         mem: 32MiB
                         retries: 2

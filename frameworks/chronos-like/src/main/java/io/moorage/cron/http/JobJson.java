@@ -21,7 +21,7 @@ final class JobJson {
     /** Asks for what Chronos did not say. */
     static final String EXPLAIN = "moorage.explain";
 
-    private static final int SLOTS_SHOWN = 5;
+    static final int SLOTS_SHOWN = 5;
 
     private JobJson() {}
 

@@ -63,7 +63,7 @@ record JobListEntry(CronEngine engine, Job job, Instant now) {
 
     private ListEntry idle(ListEntry entry) {
         if (job.suspended()) {
-            return entry.status(Status.SUSPENDED, "The job is disabled.");
+            return entry.status(Status.SUSPENDED, "The job is suspended.");
         }
         if (failed()) {
             return entry.status(
