@@ -55,6 +55,7 @@ public final class Remedies {
     private final RevocableRemedies revocable;
     private @Nullable AgentNames names;
     private @Nullable FairShares shares;
+    private @Nullable QuotaCauses quotas;
 
     /** A demand with the framework that reported it. */
     public record Reported(FrameworkId frameworkId, Demand demand) {
@@ -254,11 +255,7 @@ public final class Remedies {
                                 ? "The suitable agents could not run these tasks together even if they were empty."
                                 : "No suitable agent could run a task even if it were empty.",
                         "Request less, relax the constraints, or add agents. 'moor explain' shows whether a rule for GPUs or regions excludes agents.");
-            case OVER_QUOTA ->
-                cause(
-                        "A quota limit, or another role's guarantee, leaves too little for role '%s'."
-                                .formatted(demand.role().value()),
-                        "See 'moor quota list'.");
+            case OVER_QUOTA -> overQuota(work);
             case BLOCKED ->
                 cause(
                         inTheWay(work) + "Nothing that would make room is expected to end or may be stopped now.",
@@ -276,6 +273,18 @@ public final class Remedies {
                         "Raise its weight with 'moor weight set', or add capacity.");
         };
         return remedy.get().kind() == Remedy.Kind.BLOCKED && exceedsShare(work) ? aboveShare(demand, cause) : cause;
+    }
+
+    private Cause overQuota(Reported work) {
+        if (quotas == null) {
+            quotas = new QuotaCauses(state, sight);
+        }
+        return quotas.find(WaitingTasks.of(work), "")
+                .map(found -> cause(found.message(), found.fix()))
+                .orElseGet(() -> cause(
+                        "A quota limit, or another role's guarantee, leaves too little for role '%s'."
+                                .formatted(work.demand().role().value()),
+                        "See 'moor quota list'."));
     }
 
     /** Only a job gets a turn above its share, because only a job returns the resources. */

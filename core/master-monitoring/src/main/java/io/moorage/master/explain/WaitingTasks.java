@@ -1,5 +1,6 @@
 package io.moorage.master.explain;
 
+import io.moorage.workload.json.JsonText;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
@@ -15,6 +16,20 @@ import java.util.stream.Stream;
 /** The needs of a workload's waiting tasks, as {@link io.moorage.workload.kind.ListEntry#waiting} writes them. */
 record WaitingTasks(Role role, JsonNode json) {
     private static final Set<String> SHORTAGES = Set.of("CPUS", "MEMORY", "DISK", "GPUS", "OTHER");
+
+    /** Returns the next launch of a demand for regular resources. */
+    static WaitingTasks of(Remedies.Reported work) {
+        var demand = work.demand();
+        var json = JsonText.object();
+        var wants = json.putObject("wants");
+        var task = demand.shapes().getFirst().resources().flattened().scalars();
+        task.byName().keySet().forEach(name -> wants.put(name, task.thousandths(name) / 1000.0));
+        if (demand.together()) {
+            var together = json.putObject("together");
+            work.total().forEach(together::put);
+        }
+        return new WaitingTasks(demand.role(), json);
+    }
 
     boolean overdue() {
         return json.path("overdue").asBoolean();

@@ -114,6 +114,20 @@ class RemediesTest {
     }
 
     @Test
+    void shouldGiveTheFiguresOfTheQuotaThatIsInTheWay() {
+        pool.limit("web", 2);
+        var web = pool.team("web");
+        web.submit("old", 1, 1);
+        pool.run(1);
+        web.submit("new", 2, 1);
+        pool.run(6);
+
+        var row = describe("new", Sight.ALL);
+        assertThat(row.message()).contains("quota limit of 2 cpus and is using 1", "the next task needs 2");
+        assertThat(row.fix()).contains("at least 3");
+    }
+
+    @Test
     void shouldNameTheSettingsThatTakeResourcesBack() {
         blockBehindAnotherRole();
         assertThat(text("new", Sight.ALL))
