@@ -114,6 +114,7 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
         return siblings.with("limit", SEARCHED_MAX).page().tasks().stream()
                 .filter(run ->
                         run.workload().equals(workload) && run.launchedAt().isBefore(own.launchedAt()))
+                .filter(LogSelection::ran)
                 .findFirst();
     }
 
@@ -126,9 +127,7 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
                     .formatted(Workload.LOG_TASKS_MAX, hasParts() ? target.label() : target.id()));
         }
         return page.tasks().stream()
-                .filter(run -> run.startedAt().isPresent()
-                        || run.end().flatMap(HistoryApi.TaskEnd::exitCode).isPresent()
-                        || run.outcome().equals("finished"))
+                .filter(LogSelection::ran)
                 .sorted(Comparator.comparing(TaskRun::launchedAt))
                 .map(history::sandbox)
                 .toList();
@@ -140,6 +139,13 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
             return all.ofOwner(target.label());
         }
         return target instanceof SingleTask ? all.with("task", target.id()) : all.of(target.plugin(), target.id());
+    }
+
+    /** A task that never started has no log. */
+    private static boolean ran(TaskRun run) {
+        return run.startedAt().isPresent()
+                || run.end().flatMap(HistoryApi.TaskEnd::exitCode).isPresent()
+                || run.outcome().equals("finished");
     }
 
     private static boolean isAmong(TaskRun run, List<Sandbox> sandboxes) {
