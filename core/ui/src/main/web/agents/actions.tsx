@@ -16,8 +16,8 @@ function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => vo
   return (
     <FormDialog title={`Drain ${agent.hostname}?`} submit="Drain agent" danger onSubmit={drain} onClose={onClose}>
       <p>
-        This agent runs {plural(agent.tasks, 'task')}. Service instances and named volumes move to other agents first, and the remaining tasks are
-        killed. You can reactivate the agent when it is empty, or while named volumes are left.
+        This agent runs {plural(agent.tasks, 'task')}. Service instances and named volumes move first, if another agent can take them. The remaining tasks are killed at the
+        deadline, and stay down until an agent has room for them. You can reactivate the agent when it is empty, or while named volumes are left.
       </p>
       {agent.tasksWithVolumes?.length ? (
         <Notice tone="warn">

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Loading, Notice } from './notice';
+import { DownloadFailure, Loading } from './notice';
 
 /** A component whose code is downloaded when it is first shown. */
 export function lazy<P extends object>(load: () => Promise<ComponentType<P>>): ComponentType<P> {
@@ -14,6 +14,6 @@ export function lazy<P extends object>(load: () => Promise<ComponentType<P>>): C
     }, []);
     if (Component) return <Component {...props} />;
     if (!settled) return <Loading />;
-    return <Notice tone="bad">Cannot load this part of the console: the master is unreachable or was upgraded. Reload the page.</Notice>;
+    return <DownloadFailure>Cannot load this part of the console: the master is unreachable or was upgraded. Reload the page.</DownloadFailure>;
   };
 }

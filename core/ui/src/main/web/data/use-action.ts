@@ -3,6 +3,7 @@ import { toast } from '../components/toast';
 import { ApiError, errorMessage } from './http';
 import { refresh } from './use-data';
 
+/** A request whose effect comes later resolves to a sentence that says so. */
 type Change = (force: boolean) => Promise<unknown>;
 
 export interface Action {
@@ -17,8 +18,8 @@ export function useAction(): Action {
   const attempt = async (label: string, change: Change, forceable: boolean, force: boolean): Promise<boolean> => {
     setBusy(true);
     try {
-      await change(force);
-      toast(`${label}: done.`);
+      const outcome = await change(force);
+      toast(typeof outcome === 'string' && outcome ? outcome : `${label}: done.`);
       return true;
     } catch (error) {
       const locked = forceable && error instanceof ApiError && error.status === 409;

@@ -1,5 +1,5 @@
 /** Reads YAML by the rules of the CLI's YamlReader. The library only parses; it does not guess types. */
-import { type Alias, type Document, type Node, type Pair, type Scalar, isAlias, isMap, isScalar, isSeq, parseAllDocuments, visit } from 'yaml';
+import { type Alias, type Document, type Node, type Pair, type Scalar, type YAMLError, isAlias, isMap, isScalar, isSeq, parseAllDocuments, visit } from 'yaml';
 import { checkPasted } from './pasted';
 import { DEPTH_MAX, type Entry, InvalidText, type Span, type Tree, type Warn, addEntry } from './syntax';
 
@@ -17,13 +17,23 @@ function quotedValues(documents: Document[]): Span[] {
   return spans;
 }
 
+/** The parser reports some mistakes where it notices them, which is not where they can be corrected. */
+function mistakeOf(text: string, document: Document, { code, message, pos: [from, to] }: YAMLError): Span {
+  const unclosed = code === 'MISSING_CHAR' && message.includes('quote') && quotedValues([document]).find((span) => span.from <= from && from <= span.to);
+  if (unclosed) return { from: unclosed.from, to: unclosed.from + 1 };
+  // A key that is indented too far continues the value of the line before it.
+  const joined = document.errors.find((other) => other.code === 'MULTILINE_IMPLICIT_KEY' && other.pos[0] === from)?.pos[1];
+  if (code === 'BLOCK_AS_IMPLICIT_KEY' && joined) return { from: text.lastIndexOf('\n', joined - 1) + 1, to: joined };
+  return { from, to };
+}
+
 export function readYaml(text: string, warn: Warn): Tree | undefined {
   const options = { schema: 'failsafe', merge: false, resolveKnownTags: false, uniqueKeys: false, prettyErrors: false };
   const documents = parseAllDocuments(text, options);
   checkPasted(text, quotedValues(documents), documents.flatMap(({ errors }) => errors)[0]?.pos[1] ?? text.length);
   const trees = documents.flatMap((document) => {
     const [error] = document.errors;
-    if (error) throw new InvalidText({ from: error.pos[0], to: error.pos[1] }, `Invalid YAML: ${error.message}. ${ADVICE}`);
+    if (error) throw new InvalidText(mistakeOf(text, document, error), `Invalid YAML: ${error.message}. ${ADVICE}`);
     const tree = new Reader(text, document, warn).value(document.contents, { from: 0, to: 0 }, 0);
     return tree.type === 'literal' && tree.value === null ? [] : [tree];
   });

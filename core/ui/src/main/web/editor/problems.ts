@@ -39,7 +39,8 @@ function locate(tree: Tree, path: string, place?: Span): [node: Tree, span: Span
 }
 
 export function fieldProblem({ text, tree }: Source, path: string, message: string, severity: Problem['severity'] = 'error'): Problem {
-  const [node, place] = locate(tree, path);
+  // A missing field, or any other error of the whole definition, is marked where the definition starts.
+  const [node, place] = locate(tree, path, severity === 'error' ? { from: tree.from, to: tree.from + 1 } : undefined);
   const span = templateLine(text, node, message) ?? place;
   const where = [span && `Line ${lineAt(text, span.from)}`, path !== '/' && path].filter(Boolean).join(', ');
   return { severity, message, where, from: span?.from ?? 0, to: span?.to ?? 0 };

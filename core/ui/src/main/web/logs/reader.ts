@@ -31,7 +31,11 @@ export class LogReader {
   private timer?: number;
   private stopped = false;
 
-  constructor(private readonly read: (offset: number, length: number) => Promise<Chunk>) {}
+  /** With `awaited`, a file that cannot be read is expected to appear, as the log of a task that is starting does. */
+  constructor(
+    private readonly read: (offset: number, length: number) => Promise<Chunk>,
+    private readonly awaited: boolean,
+  ) {}
 
   async start(): Promise<void> {
     if (this.state.get().following && !document.hidden) await this.readNewer().catch((error: unknown) => this.fail(error));
@@ -82,6 +86,7 @@ export class LogReader {
   }
 
   fail(error: unknown): void {
+    if (!this.awaited && error instanceof ApiError && error.status < 500 && error.status !== 429) this.follow(false);
     this.update({ error: error instanceof ApiError ? error.message : 'Cannot reach the master.' });
   }
 

@@ -52,8 +52,17 @@ export function TimesToggle() {
   );
 }
 
+interface ViewerProps {
+  place: Place;
+  path: string;
+  compact?: boolean;
+  /** The file was chosen from a listing, so waiting will not make it readable. */
+  listed?: boolean;
+  children?: ComponentChildren;
+}
+
 /** Shows and follows one file of a sandbox. The children start the toolbar, which is shorter in a compact viewer. */
-export function LogViewer({ place, path, compact, children }: { place: Place; path: string; compact?: boolean; children?: ComponentChildren }) {
+export function LogViewer({ place, path, compact, listed, children }: ViewerProps) {
   const timed = !!useQuery('times')[0] && hasTimes(path);
   const times = useMemo(() => new LogTimes(place, path), [place.taskId, place.agentId, path]);
   const wantsTimes = useRef(timed);
@@ -64,7 +73,7 @@ export function LogViewer({ place, path, compact, children }: { place: Place; pa
         const chunk = await readChunk(place, path, offset, length);
         if (wantsTimes.current && chunk.bytes.length > 0) await times.refresh();
         return chunk;
-      }),
+      }, !listed),
     [times],
   );
   const [timesLoaded, setTimesLoaded] = useState(0);

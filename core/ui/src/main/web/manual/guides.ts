@@ -34,6 +34,7 @@ export function guideFor({ type, subject }: Problem): string {
   if (type === 'plugin' && subject.type === 'agent') return '#/manual/operate/monitoring?section=moorageagentpluginfailed';
   if (type === 'notification' && subject.type === 'cluster') return ALERTS_GUIDE;
   const { guide, purpose } = findKind(subject.kind) ?? {};
+  if (type === 'failed' && purpose === 'SERVING' && !guide) return BY_TYPE.stuck;
   // Placement and notifications work alike for all kinds that run tasks.
   if (guide && (purpose === 'INFRASTRUCTURE' || (type !== 'unschedulable' && type !== 'notification'))) return `#/manual/${guide}`;
   return BY_TYPE[type];

@@ -1,7 +1,7 @@
 /** A page of the manual. The build renders each Markdown file into a chunk of its own; see build/manual.mjs. */
 import './manual.css';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { Loading, Notice } from '../components';
+import { DownloadFailure, Loading } from '../components';
 import { useQuery } from '../shell/router';
 
 const load = async (page: string): Promise<string> => (await import(`../../../../../../docs/${page}.md`)).default;
@@ -24,7 +24,7 @@ export function ManualPage({ page }: { page: string }) {
           ‹ Contents
         </a>
       )}
-      {failed && <Notice tone="bad">Cannot load '{page || 'README'}': the manual has no such page, or the master is unreachable or was upgraded. Check the address and reload.</Notice>}
+      {failed && <DownloadFailure>Cannot load '{page || 'README'}': the manual has no such page, or the master is unreachable or was upgraded. Check the address and reload.</DownloadFailure>}
       {html ? <article class="manual" dangerouslySetInnerHTML={{ __html: html }} /> : !failed && <Loading />}
     </>
   );

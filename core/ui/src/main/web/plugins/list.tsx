@@ -19,7 +19,7 @@ export function PluginStatus({ status, reason }: { status: string; reason: strin
 function RestartButton({ id }: { id: string }) {
   const question = { title: `Restart ${id}?`, text: 'The plugin is reloaded. Its tasks keep running.', action: 'Restart plugin' };
   return useRights().managesPlugin(id) ? (
-    <ActionButton class="small" label={`Restart ${id}`} question={question} run={() => call('POST', apiPath('plugins', id, 'restart'), {})}>
+    <ActionButton class="small" label={`Restart ${id}`} question={question} run={() => call('POST', apiPath('plugins', id, 'restart'), {}).then(() => `Restarting ${id}.`)}>
       Restart
     </ActionButton>
   ) : null;

@@ -1,6 +1,6 @@
-import { DialogButton, Loaded, PageHeader, Ratio, Stat, StatusBadge, Table, Tabs, resourceNames, resourceTitle } from '../components';
+import { DialogButton, Loaded, Notice, PageHeader, Ratio, Stat, StatusBadge, Table, Tabs, resourceNames, resourceTitle } from '../components';
 import { listPath } from '../data/http';
-import { useRoleRights } from '../data/rights';
+import { useIdentity, useRoleRights } from '../data/rights';
 import { useSummary } from '../data/summary';
 import { useData } from '../data/use-data';
 import { formatNumber, formatPercent, formatResource } from '../format';
@@ -53,8 +53,18 @@ function Overview({ role }: { role: RoleRow }) {
 export function RolePage({ name }: { name: string }) {
   // A role sorts before its children.
   const result = useData<RoleList>(listPath('roles', { role: name, limit: 1 }));
-  const role = result.data?.items.find((row) => row.role === name) ?? { ...UNUSED, role: name };
+  const listed = result.data?.items.find((row) => row.role === name);
+  const role = listed ?? { ...UNUSED, role: name };
   const may = useRoleRights(name);
+  const own = useIdentity().data?.roles ?? [];
+  if (!listed && own.length > 0 && !own.some((one) => `${name}/`.startsWith(`${one}/`))) {
+    return (
+      <>
+        <PageHeader title={name} parent={['Roles', '#/roles']} />
+        <Loaded result={result}>{() => <Notice tone="info">Your token is confined to other roles, so this role is hidden.</Notice>}</Loaded>
+      </>
+    );
+  }
   const tabs = [
     { id: 'overview', title: 'Overview', render: () => <Overview role={role} /> },
     { id: 'workloads', title: 'Workloads', render: () => <WorkloadTable role={name} /> },

@@ -1,5 +1,5 @@
 /** How the roles share the pool: their shares over time, what waits, and what is held for it. */
-import { Badge, type Column, Empty, Loaded, Meter, Notice, PageHeader, Section, Table, Time, type Tone, describeAmounts, roleColumn } from '../components';
+import { Badge, type Column, Empty, Loaded, Meter, Notice, PageHeader, Section, Table, Time, type Tone, describeAmounts, roleColumn, useNow } from '../components';
 import { withQuery } from '../data/http';
 import { useData } from '../data/use-data';
 import { formatDuration, formatNumber, formatPercent, formatPercentCell, humanize, localizeTimes, plural } from '../format';
@@ -43,12 +43,15 @@ export function Remedy({ demand: { remedy, message, fix } }: { demand: WaitingDe
   );
 }
 
+/** Work that backs off after a failure begins to wait when its delay ends. */
+const WaitingSince = ({ iso }: { iso: string }) => (Date.parse(iso) > useNow() + 1_000 ? <span class="muted">Delayed</span> : <Time iso={iso} />);
+
 const WAITING_COLUMNS: Column<WaitingDemand>[] = [
   { id: 'id', title: 'Workload', value: (row) => row.id },
   { id: 'framework', title: 'Framework', cell: (row) => <a href={href(['frameworks', row.frameworkId])}>{row.framework}</a> },
   roleColumn,
   { id: 'tasks', title: 'Tasks', numeric: true, value: (row) => formatNumber(row.tasks) + (row.together ? ' together' : '') },
-  { id: 'since', title: 'Since', cell: (row) => <Time iso={row.since} /> },
+  { id: 'since', title: 'Since', cell: (row) => <WaitingSince iso={row.since} /> },
   { id: 'remedy', title: 'Remedy', cell: (row) => <Remedy demand={row} /> },
 ];
 

@@ -2,6 +2,7 @@
 import { ApiError, withQuery } from '../data/http';
 import { request } from '../data/identity';
 import { saveFile } from '../data/save-file';
+import { shortTaskId } from '../format';
 
 const TIMEOUT_MILLIS = 15_000;
 const DOWNLOAD_BYTES_MAX = 2 ** 30;
@@ -10,7 +11,7 @@ const DOWNLOAD_PART_BYTES = 2 ** 22;
 const CHUNK_BYTES = 2 ** 18;
 
 /** The tar file of a task's declared outputs. */
-export const OUTPUTS_FILE = '.moorage-outputs.tar';
+const OUTPUTS_FILE = '.moorage-outputs.tar';
 
 /** Identifies a sandbox. The agent tells apart the launches of one task ID. */
 export interface Place {
@@ -60,3 +61,12 @@ export async function download(place: Place, path: string, name = baseName(path)
   }
   saveFile(name, parts);
 }
+
+export const downloadOutputs = (place: Place): Promise<void> => download(place, OUTPUTS_FILE, `${shortTaskId(place.taskId)}-outputs.tar`);
+
+/** A task that has written none of its declared outputs has no archive. Other errors are left to the download. */
+export const hasOutputs = (place: Place): Promise<boolean> =>
+  readChunk(place, OUTPUTS_FILE, 0, 1).then(
+    () => true,
+    (error: unknown) => !(error instanceof ApiError && error.status === 404),
+  );

@@ -1,5 +1,5 @@
 /** The parts of a task's definition, as facts. */
-import { formatResource } from '../format';
+import { formatResource, humanize } from '../format';
 
 export interface Requested {
   cpus?: number;
@@ -26,3 +26,6 @@ export function pairs(values: Record<string, unknown> = {}) {
   ));
   return lines.length > 0 && lines;
 }
+
+/** Mesos has no reason for the move or recovery of a volume, so agents report that of a drain. The message tells them apart. */
+export const describeReason = (reason = ''): string => (reason.endsWith('AGENT_DRAINING') ? 'stopped for a drain or for its volume' : humanize(reason));

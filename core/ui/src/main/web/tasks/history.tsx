@@ -64,7 +64,7 @@ export function HistoryTable({ scope }: { scope?: Query }) {
           <input
             type="search"
             aria-label="Workload ID"
-            placeholder="Workload ID"
+            placeholder="Exact workload ID"
             maxLength={256}
             value={workload}
             onInput={(event) => narrow({ workload: event.currentTarget.value })}

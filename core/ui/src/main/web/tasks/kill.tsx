@@ -15,7 +15,7 @@ export function KillButton({ kind = '', workload, taskId, small }: { kind?: stri
       label={small ? `Kill ${taskId}` : 'Kill'}
       class={small ? 'small danger' : 'danger'}
       question={{ title: `Kill ${shortTaskId(taskId)}?`, text: consequence, action: 'Kill task' }}
-      run={() => call('POST', withQuery(apiPath('workloads', kind, workload), { replace: taskId, force: true }))}
+      run={() => call('POST', withQuery(apiPath('workloads', kind, workload), { replace: taskId, force: true })).then(() => `Killing ${shortTaskId(taskId)}.`)}
     >
       Kill
     </ActionButton>

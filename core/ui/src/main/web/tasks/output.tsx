@@ -1,10 +1,11 @@
 /** Links to tasks, and the panel that shows one task's sandbox below a table. The chosen task is kept in the URL. */
 import type { ComponentChildren } from 'preact';
-import { Card } from '../components';
+import { useEffect, useRef } from 'preact/hooks';
+import { ActionButton, Card } from '../components';
 import { useRights } from '../data/rights';
 import { shortTaskId } from '../format';
 import { href, setQuery, useRoute } from '../shell/router';
-import type { Place } from './api';
+import { type Place, downloadOutputs } from './api';
 import { CombinedLogs, Sandbox } from './sandbox';
 
 const PANEL_ID = 'task-output';
@@ -27,7 +28,23 @@ export function TaskLink({ children, ...place }: Partial<Place> & { children?: C
   );
 }
 
+export function DownloadOutputs({ frameworkId, taskId, agentId }: Partial<Place>) {
+  return useRights().may('readFiles') && frameworkId && taskId && agentId ? (
+    <ActionButton label={`Download the outputs of ${taskId}`} class="small" run={() => downloadOutputs({ frameworkId, taskId, agentId })}>
+      Download
+    </ActionButton>
+  ) : null;
+}
+
 export function OutputButton({ taskId, agentId, filePrefix }: Partial<Place>) {
+  const { query } = useRoute();
+  const earlier = useRef(taskId);
+  // An open log follows its row to the next attempt.
+  useEffect(() => {
+    const open = query.get('task') === earlier.current && (query.get('logs') ?? '') === (filePrefix ?? '');
+    if (open && taskId && taskId !== earlier.current) setQuery({ task: taskId, agent: agentId });
+    earlier.current = taskId;
+  }, [taskId]);
   const show = () => {
     setQuery({ task: taskId, agent: agentId, logs: filePrefix, all: undefined, view: undefined, file: undefined, dir: undefined });
     requestAnimationFrame(() => {

@@ -1,5 +1,5 @@
 /** The page of a task. Once the task has ended, the history adds to the master's live state or replaces it. */
-import { useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import {
   ActionButton,
   Card,
@@ -24,8 +24,8 @@ import type { TaskDetail, TaskEvent, TaskRun } from '../schema';
 import { workloadHref } from '../shell/links';
 import { href, useQuery } from '../shell/router';
 import { TaskUsage } from '../usage/task';
-import { OUTPUTS_FILE, download, taskPath } from './api';
-import { code, describeResources, pairs } from './facts';
+import { type Place, downloadOutputs, hasOutputs, taskPath } from './api';
+import { code, describeReason, describeResources, pairs } from './facts';
 import { historyHref } from './history';
 import { useTaskRun } from './history-api';
 import { KillButton, isActive } from './kill';
@@ -85,15 +85,20 @@ export function TaskPage({ frameworkId, taskId }: { frameworkId: string; taskId:
           <DialogButton text="Signal">{(close) => <SignalDialog frameworkId={frameworkId} taskId={taskId} onClose={close} />}</DialogButton>
         )}
         {active && <KillButton kind={task.kind} workload={task.workload} taskId={taskId} />}
-        {readsFiles && !!run?.request.outputs.length && (
-          <ActionButton label="Download outputs" run={() => download(place, OUTPUTS_FILE, `${shortTaskId(taskId)}-outputs.tar`)} />
-        )}
+        {readsFiles && !!run?.request.outputs.length && <OutputsButton place={place} archive={run.archive} />}
       </PageHeader>
       {!failed && facts}
       {agentId && !loading && tabs.length > 0 && <Tabs label="Task details" tabs={tabs} />}
       {failed && facts}
     </>
   );
+}
+
+/** Looks again when the task's files have moved to the archive. */
+function OutputsButton({ place, archive }: { place: Place; archive?: string }) {
+  const [saved, setSaved] = useState(false);
+  useEffect(() => void hasOutputs(place).then(setSaved), [place.agentId, archive]);
+  return saved ? <ActionButton label="Download outputs" run={() => downloadOutputs(place)} /> : null;
 }
 
 function parentOf(task?: TaskDetail, run?: TaskRun): [title: string, href: string] {
@@ -164,7 +169,7 @@ function Events({ events }: { events: TaskEvent[] }) {
       cell: (event) => <StatusBadge status={event.healthy === false && event.state === 'TASK_RUNNING' ? 'unhealthy' : event.state} />,
     },
     { id: 'message', title: 'Event', value: describeEvent },
-    { id: 'reason', title: 'Details', value: (event) => [event.exit, humanize(event.reason ?? '')].filter(Boolean).join(', ') },
+    { id: 'reason', title: 'Details', value: (event) => [event.exit, describeReason(event.reason)].filter(Boolean).join(', ') },
   ];
   return (
     <ClientTable

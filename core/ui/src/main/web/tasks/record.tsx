@@ -1,10 +1,10 @@
 /** What the history has recorded of a task. */
 import { Card, Facts } from '../components';
-import { formatDuration, formatResource, formatTime, humanize } from '../format';
+import { formatDuration, formatResource, formatTime } from '../format';
 import type { TaskRun } from '../schema';
 import { RoleLink } from '../shell/links';
 import { durationOf } from './history';
-import { code, describeResources } from './facts';
+import { code, describeReason, describeResources } from './facts';
 
 const ARCHIVE_STATES: Record<string, string> = {
   pending: 'Waiting for the upload',
@@ -21,7 +21,7 @@ export function TaskRecord({ run, alone }: { run: TaskRun; alone: boolean }) {
       <Card>
         <Facts
           items={[
-            ['Outcome', [end?.outcome, end?.exitCode !== undefined && `exit code ${end.exitCode}`, humanize(end?.reason ?? '')].filter(Boolean).join(', ')],
+            ['Outcome', [end?.outcome, end?.exitCode !== undefined && `exit code ${end.exitCode}`, describeReason(end?.reason)].filter(Boolean).join(', ')],
             ['Submitted', time(request.submittedAt)],
             ['Launched', time(run.launchedAt)],
             alone && ['Started', time(run.startedAt)],

@@ -88,7 +88,7 @@ function Files({ place }: { place: Place }) {
         ))}
         <strong>{baseName(file)}</strong>
       </nav>
-      {file ? <LogViewer place={place} path={file} /> : <Directory place={place} path={directory} />}
+      {file ? <LogViewer listed place={place} path={file} /> : <Directory place={place} path={directory} />}
     </>
   );
 }

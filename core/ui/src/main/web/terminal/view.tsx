@@ -32,7 +32,8 @@ export function TaskTerminal({ path, available }: { path: string; available: boo
     const { rows, cols: columns } = terminal.current!;
     const line = command.trim();
     setStatus({ open: true, message: 'Connecting…' });
-    const body = { command: /\s/.test(line) ? ['sh', '-c', line] : [line], env: { TERM: 'xterm-256color' }, tty: { rows, columns } };
+    // The name of a program needs no shell, which an image may lack.
+    const body = { command: /^[\w./-]+$/.test(line) ? [line] : ['sh', '-c', line], env: { TERM: 'xterm-256color' }, tty: { rows, columns } };
     const ticket = await call<ExecTicket>('POST', `${path}/exec`, body);
     if (!terminal.current) return;
     terminal.current.reset();

@@ -2,7 +2,7 @@
 import { DialogButton, Field, FormDialog } from '../components';
 import { call, type Query, withQuery } from '../data/http';
 import type { UsagePrices } from '../schema';
-import { setQuery } from '../shell/router';
+import { setQuery, useRoute } from '../shell/router';
 import { PeriodPicker } from './plots';
 
 const DAY_MILLIS = 86_400_000;
@@ -28,14 +28,16 @@ export function ReportControls({ from, prices }: { from: string; prices?: UsageP
 
 function DatesDialog({ onClose }: { onClose: () => void }) {
   const today = day(Date.now());
+  const { query } = useRoute();
+  const [from = '', to = ''] = ['from', 'to'].map((name) => /^\d{4}-\d\d-\d\d$/.exec(query.get(name) ?? '')?.[0]);
   const submit = (form: FormData) => apply({ from: String(form.get('first')), to: day(Date.parse(String(form.get('last'))) + DAY_MILLIS) });
   return (
     <FormDialog title="Choose dates" submit="Apply" onSubmit={submit} onClose={onClose}>
       <Field label="First day">
-        <input type="date" name="first" required defaultValue={`${today.slice(0, 8)}01`} />
+        <input type="date" name="first" required defaultValue={from || `${today.slice(0, 8)}01`} />
       </Field>
       <Field label="Last day" hint="Days start at midnight UTC.">
-        <input type="date" name="last" required defaultValue={today} />
+        <input type="date" name="last" required defaultValue={Date.parse(to) ? day(Date.parse(to) - DAY_MILLIS) : today} />
       </Field>
     </FormDialog>
   );
@@ -43,7 +45,12 @@ function DatesDialog({ onClose }: { onClose: () => void }) {
 
 function PricesDialog({ prices, onClose }: { prices?: UsagePrices; onClose: () => void }) {
   const names = Object.keys(PRICE_LABELS) as (keyof typeof PRICE_LABELS)[];
-  const submit = (form: FormData) => apply({ prices: names.flatMap((name) => (form.get(name) ? `${name}=${form.get(name)}` : [])).join() });
+  const submit = async (form: FormData) => {
+    // Commas separate the prices, and 1,000 could mean one or a thousand.
+    const unclear = names.find((name) => String(form.get(name)).includes(','));
+    if (unclear) throw new Error(`Write “${PRICE_LABELS[unclear]}” without a comma. A price has a decimal point, as in 0.05.`);
+    await apply({ prices: names.flatMap((name) => (form.get(name) ? `${name}=${form.get(name)}` : [])).join() });
+  };
   return (
     <FormDialog title="Prices" submit="Apply" onSubmit={submit} onClose={onClose}>
       <p class="muted">

@@ -26,7 +26,9 @@ export function ReportTable<R extends UsageName & { part?: string }>({ id, path,
   // A long period is expensive to sum and changes slowly.
   const intervalMillis = summary.recordedSeconds > 7_200 ? 120_000 : 10_000;
   const { data, error } = useData<{ items: R[]; total: number }>(withQuery(selection, { offset: state.offset, limit: PAGE_SIZE }), { intervalMillis, keepPrevious: true });
-  const exportCsv = () => run('Export', () => download(withQuery(selection, { format: 'csv' }), `usage-${id}-${summary.from.slice(0, 10)}.csv`));
+  const scope = new URLSearchParams(path.split('?')[1]);
+  const name = ['usage', id, scope.get('role'), scope.get('workload'), state.search, summary.from.slice(0, 16), 'to', summary.to.slice(0, 16)];
+  const exportCsv = () => run('Export', () => download(withQuery(selection, { format: 'csv' }), `${name.join('-').replaceAll(':', '').replace(/[^\w.]+/g, '-')}.csv`));
   return (
     <>
       {error && <Notice tone="bad">{error.message}</Notice>}

@@ -87,7 +87,7 @@ export function CopyActions({ volume, copy }: { volume: NamedVolumeDetail; copy:
   const subject = `generation ${copy.generation} on ${copy.hostname}`;
   const use = { title: `Go back to ${subject}?`, text: 'Its tasks restart on that copy. A connected agent keeps the data that is replaced.', action: 'Recover volume' };
   const remove = { title: `Delete ${subject}?`, text: `${copy.diverged ? 'It may have writes that no snapshot has. ' : ''}This cannot be undone.`, action: 'Delete copy' };
-  const recover = () => confirmingLosses((lose) => post(volume, 'recover', { ...addressOf(copy), force: true, lose }));
+  const recover = () => confirmingLosses((lose) => post(volume, 'recover', { ...addressOf(copy), force: true, lose })).then(() => 'The recovery has started.');
   return (
     <div class="row">
       {volume.state !== 'DESTROYED' && volume.allowed.includes('recover') && (
@@ -127,7 +127,7 @@ export function VolumeActions({ volume }: { volume: NamedVolumeDetail }) {
   const destroy = { title: `Destroy ${volume.name}?`, text: 'Its data and snapshots are deleted after 24 hours. Until then, you can restore it.', action: 'Destroy volume' };
   return (
     <>
-      {ready && may('snapshot') && <ActionButton label="Take snapshot" run={() => post(volume, 'snapshot')} />}
+      {ready && may('snapshot') && <ActionButton label="Take snapshot" run={() => post(volume, 'snapshot').then(() => 'The snapshot was requested. This page shows it, or its error, when the agent has finished.')} />}
       {ready && may('move') && <DialogButton text="Move">{(close) => <MoveDialog volume={volume} onClose={close} />}</DialogButton>}
       {volume.state !== 'UNPLACED' && may('recover') && <DialogButton text="Recover">{(close) => <RecoverDialog volume={volume} onClose={close} />}</DialogButton>}
       {may('destroy') && !volume.mounted && <ActionButton class="danger" label="Destroy" question={destroy} run={() => confirmingLosses((lose) => post(volume, 'destroy', { lose }))} />}

@@ -19,9 +19,11 @@ async function startAction(path: string, action: string, values: object, force?:
   return run;
 }
 
+const outcomeOf = ({ action, message, state }: ActionRun): string => message || `${titleOf(action)}: ${state === 'RUNNING' ? 'started' : 'done'}.`;
+
 export async function runAction(path: string, action: string, values: object, force?: boolean): Promise<ActionRun> {
   const run = await startAction(path, action, values, force);
-  toast(run.message || `${titleOf(action)}: ${run.state === 'RUNNING' ? 'started' : 'done'}.`);
+  toast(outcomeOf(run));
   return run;
 }
 
@@ -113,7 +115,7 @@ export function DeclaredButton({ kind, id, button, small }: { kind: string; id: 
   const classes = small ? 'small' : undefined;
   if (!explanation && inputs.length === 0) {
     return (
-      <ActionButton label={label} class={classes} run={() => startAction(path, action, button.arguments ?? {})}>
+      <ActionButton label={label} class={classes} run={() => startAction(path, action, button.arguments ?? {}).then(outcomeOf)}>
         {text}
       </ActionButton>
     );

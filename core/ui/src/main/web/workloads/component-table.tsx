@@ -13,6 +13,7 @@ function ScaleForm({ path, component: { name, desired } }: { path: string; compo
   const scale = async (force: boolean) => {
     await scaleTo(path, name, Number(edited ?? desired), force);
     setEdited(undefined);
+    return `Scaling ${name} to ${edited ?? desired}.`;
   };
   const submit = (event: Event) => {
     event.preventDefault();

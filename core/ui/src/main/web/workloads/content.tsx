@@ -6,7 +6,7 @@ import type { PageContent, PageRows, PageTable } from '../schema';
 import { workloadHref } from '../shell/links';
 import { href } from '../shell/router';
 import { KillButton } from '../tasks/kill';
-import { OutputButton, TaskLink, taskHref } from '../tasks/output';
+import { DownloadOutputs, OutputButton, TaskLink, taskHref } from '../tasks/output';
 import { DeclaredButton } from './actions';
 import { findKind } from './kinds';
 import { ChangesButton } from './versions';
@@ -72,6 +72,8 @@ function draw(part: Part, scope: Scope, small: boolean) {
       );
     case 'logs':
       return <OutputButton {...task} />;
+    case 'outputs':
+      return <DownloadOutputs frameworkId={findKind(kind)?.frameworkId} {...task} />;
     case 'kill':
       return <KillButton small kind={kind} workload={scope.id} taskId={id} />;
     case 'button':
@@ -88,8 +90,8 @@ function draw(part: Part, scope: Scope, small: boolean) {
 }
 
 export function Content({ content = [], scope, small = false }: { content?: PageContent; scope: Scope; small?: boolean }) {
-  // A button keeps its open dialog when the parts before it change.
-  const key = ({ type, button }: Part, index: number) => (button ? `${button.action} ${button.text}` : `${type} ${index}`);
+  // A button keeps its state, such as an open dialog, when the parts before it change.
+  const key = ({ type, button }: Part, index: number) => (button ? `${button.action} ${button.text}` : `${type} ${content.slice(0, index).filter((part) => part.type === type).length}`);
   return <>{content.map((part, index) => <Spaced key={key(part, index)} first={index === 0} part={part} scope={scope} small={small} />)}</>;
 }
 

@@ -17,7 +17,11 @@ export function RemovalButtons({ workload, noun, path }: { workload: WorkloadDet
   const { id, kind } = workload;
   const { removal, purge } = workload.page ?? byDefault(workload);
   const list = useList(kind)?.route ?? ['workloads'];
-  const remove = (purge: boolean) => confirmingLosses((lose) => call('DELETE', withLosses(withQuery(path, { purge }), lose))).then(() => navigate(list));
+  const remove = async (purge: boolean) => {
+    await confirmingLosses((lose) => call('DELETE', withLosses(withQuery(path, { purge }), lose)));
+    navigate(list);
+    return `Removing ${id}.`;
+  };
   return (
     <>
       {removal && (

@@ -8,6 +8,7 @@ import { useDescribed } from '../editor/use-stored';
 import { shortTaskId } from '../format';
 import type { PageSection, TaskPage } from '../schema';
 import { taskHref, workloadHref } from '../shell/links';
+import { useHistory } from '../tasks/history-api';
 import { isActive } from '../tasks/kill';
 import { OutputPanel } from '../tasks/output';
 import { Content, DeclaredTable, type Scope, partHref } from './content';
@@ -35,11 +36,20 @@ function SectionTimeline({ section: { spans = [], taskSpans }, scope }: Props) {
     if (!start || Date.parse(start) < Date.parse(taskSpans?.since ?? '')) return [];
     return [{ lane: shortTaskId(id), status: status === 'finished' ? 'succeeded' : status, start, end: isActive(task) ? undefined : updatedAt, href: taskHref(task) }];
   });
+  // A master that has restarted knows the tasks that ended earlier only from the history.
+  const past = useHistory(taskSpans && { workload: taskSpans.workload, task: taskSpans.text, limit: TASK_SPANS_MAX }).data?.tasks ?? [];
+  const ofPast = past
+    .filter(({ id, launchedAt }) => Date.parse(launchedAt) >= Date.parse(taskSpans?.since ?? '') && !tasks.some((task) => task.id === id))
+    .slice(0, TASK_SPANS_MAX - tasks.length)
+    .flatMap((run): Span[] => {
+      const { id, startedAt: start, end } = run;
+      return start && end ? [{ lane: shortTaskId(id), status: end.outcome === 'finished' ? 'succeeded' : end.outcome, start, end: end.at, href: taskHref(run) }] : [];
+    });
   const own = spans.map(({ target: [link], ...span }) => ({ ...span, href: link && partHref(link, scope) }));
   return (
     <>
-      <Timeline spans={[...own, ...ofTasks.sort((a, b) => Date.parse(a.start) - Date.parse(b.start))]} />
-      {tasks.length === TASK_SPANS_MAX && <p class="muted">Showing the {TASK_SPANS_MAX} most recent tasks.</p>}
+      <Timeline spans={[...own, ...[...ofTasks, ...ofPast].sort((a, b) => Date.parse(a.start) - Date.parse(b.start))]} />
+      {tasks.length + ofPast.length === TASK_SPANS_MAX && <p class="muted">Showing the {TASK_SPANS_MAX} most recent tasks.</p>}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { useRights } from '../data/rights';
 import { useData } from '../data/use-data';
 import { pretty } from '../editor/json';
 import { CodeView } from '../editor/view';
-import { formatTime } from '../format';
+import { formatTime, localizeTimes, shortenIds } from '../format';
 import type { WorkloadDiff, WorkloadVersions } from '../schema';
 import { runAction, useActions } from './actions';
 
@@ -76,7 +76,7 @@ function DefaultRollback({ onClose, ...target }: Target & { onClose: () => void 
   if (data?.rollbackVersion) return <RollbackDialog {...target} version={data.rollbackVersion} onClose={onClose} />;
   return loading ? null : (
     <Dialog title="Roll back" onClose={onClose}>
-      <p>{error?.message ?? 'There is no earlier definition to return to.'}</p>
+      <p>{error?.message ?? localizeTimes(data?.rollbackRefusal ?? 'There is no earlier definition to return to.')}</p>
     </Dialog>
   );
 }
@@ -90,9 +90,9 @@ export function VersionTable({ kind, noun, path }: Target & { kind: string }) {
   const versions = result.data?.versions.map(({ version }) => version) ?? [];
   const { changesKind } = useRights();
   const mayRollBack = useMayRollBack(path) && changesKind(kind);
-  const buttons = ({ version }: Version) => (
+  const buttons = ({ version, outcome }: Version) => (
     <>
-      {mayRollBack && version !== versions[0] && (
+      {mayRollBack && version !== versions[0] && outcome !== 'failed' && (
         <DialogButton text="Roll back" label={`Roll back to ${version}`} class="small">
           {(close) => <RollbackDialog noun={noun} path={path} version={version} onClose={close} />}
         </DialogButton>
@@ -109,7 +109,7 @@ export function VersionTable({ kind, noun, path }: Target & { kind: string }) {
       id: 'outcome',
       title: 'Outcome',
       value: ({ outcome, failure }) => [outcome, failure].join(' '),
-      cell: ({ outcome, failure }) => [outcome && <StatusBadge status={outcome} />, <small>{failure}</small>],
+      cell: ({ outcome, failure }) => [outcome && <StatusBadge status={outcome} />, <small>{localizeTimes(shortenIds(failure))}</small>],
     },
     { id: 'actions', title: 'Actions', numeric: true, cell: buttons },
   ];

@@ -45,7 +45,7 @@ class JobsAndBatchesTest extends DetailPageTest {
         button("Run asked now").click();
 
         // then
-        assertThat(page.getByTestId("outcome")).hasText("Run asked now: done.");
+        assertThat(page.getByTestId("outcome")).hasText("Started a run of asked.");
         up.await("a run has ended", () -> !history("asked").isEmpty());
         assertThat(history("asked").getFirst().at("/exit/code").asInt()).isEqualTo(3);
 
@@ -108,7 +108,7 @@ class JobsAndBatchesTest extends DetailPageTest {
         assertThat(history("frequent"))
                 .anyMatch(entry -> entry.path("missed").asText().equals("DISABLED")
                         && entry.path("count").asInt() >= 2);
-        assertThat(page.getByText("The job was disabled.")).isVisible();
+        assertThat(page.getByText("The job was suspended.")).isVisible();
 
         // when it is removed
         button("Remove").click();
@@ -203,6 +203,31 @@ class JobsAndBatchesTest extends DetailPageTest {
         assertThat(taskIds("flow").getFirst()).isEqualTo(before.getFirst());
         link("test").click();
         assertThat(row("JDK=21")).containsText("succeeded");
+    }
+
+    @Test
+    void shouldNameAMissingOutputAndFollowItsRetry(@TempDir Path folder) throws IOException {
+        // given
+        var fixed = folder.resolve("fixed");
+        up.api().post("/moorage/v1/batch", json("""
+                {'id':'saving',%s,'steps':[{'name':'build','outputs':['dist'],
+                 'command':'if test -f %s; then echo second; touch dist; else echo first; fi'}]}""".formatted(SMALL, fixed)));
+        visit("/batches/saving");
+        assertThat(region("Failure")).containsText("its outputs cannot be saved: 'dist' does not exist");
+        tab("Tasks").click();
+        row("build 0").getByText("Logs").click();
+        assertThat(page.locator("#task-output")).containsText("first");
+
+        // when
+        Files.createFile(fixed);
+        button("Retry build 0").click();
+
+        // then
+        assertThat(page.locator("#task-output")).containsText("second");
+        assertThat(row("build 0").getByRole(AriaRole.CELL).nth(3)).hasText("2");
+        var download = page.waitForDownload(
+                () -> row("build 0").getByText("Download").click());
+        assertThat(download.suggestedFilename()).endsWith("-outputs.tar");
     }
 
     @Test

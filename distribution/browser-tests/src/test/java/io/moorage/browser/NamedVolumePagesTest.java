@@ -32,6 +32,7 @@ class NamedVolumePagesTest extends PageTest {
 
         link("orders").click();
         button("Take snapshot").click();
+        assertThat(page.getByTestId("outcome")).containsText("The snapshot was requested.");
         assertThat(row("Requested")).isVisible();
 
         button("Move").click();

@@ -30,7 +30,7 @@ class PluginListTest extends PageTest {
         assertThat(response.headerValue("x-moor-sequence"))
                 .as("the committed change")
                 .isNotBlank();
-        assertThat(page.getByTestId("outcome")).hasText("Restart cron: done.");
+        assertThat(page.getByTestId("outcome")).hasText("Restarting cron.");
         assertThat(row("cron")).containsText("running");
     }
 

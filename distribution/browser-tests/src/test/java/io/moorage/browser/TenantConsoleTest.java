@@ -72,6 +72,15 @@ class TenantConsoleTest extends DetailPageTest {
     }
 
     @Test
+    void shouldNotShowAnotherTeamsRoleAsIdle() throws Exception {
+        signIn("ann", ",'roles':['red']", "Role red");
+
+        visit("/roles/blue");
+
+        assertThat(page.locator("main")).containsText("this role is hidden");
+    }
+
+    @Test
     void shouldOpenTheGuideOfAProblemAtItsHeading() throws Exception {
         signIn("bob", ",'roles':['blue']", "Role blue");
         assertThat(region("Needs attention")).containsText("failed");

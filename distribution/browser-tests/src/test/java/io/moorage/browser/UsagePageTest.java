@@ -89,6 +89,9 @@ class UsagePageTest extends PageTest {
         button("Apply").click();
         assertThat(page.locator("dialog")).containsText("Invalid price 'cpus=<b>2'");
         screenshot("usage-prices");
+        field("cpus").fill("0,05");
+        button("Apply").click();
+        assertThat(page.locator("dialog")).containsText("without a comma");
         field("cpus").fill("2");
         button("Apply").click();
         assertThat(rows().first()).containsText("1,280.00");
@@ -126,6 +129,10 @@ class UsagePageTest extends PageTest {
         field("last").fill("2020-03-31");
         button("Apply").click();
         assertThat(page.locator("main")).containsText("No tasks ran in this period.");
+        button("Dates").click();
+        assertThat(field("first")).hasValue("2020-03-05");
+        assertThat(field("last")).hasValue("2020-03-31");
+        button("Go back").click();
         button("15 min").click();
         assertThat(rows()).hasCount(1);
         assertThat(rows()).containsText("/live");

@@ -142,7 +142,7 @@ class WorkloadPageTest extends DetailPageTest {
 
         button("Scale part").click();
         button("Override the deployment").click();
-        assertThat(toast).hasText("Scale part: done.");
+        assertThat(toast).containsText("Scaling part to ");
         assertThat(up.api().get(ENGINES + "/stuck").path("desired").asInt()).isEqualTo(3);
     }
 

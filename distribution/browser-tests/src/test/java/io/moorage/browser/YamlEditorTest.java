@@ -133,6 +133,12 @@ class YamlEditorTest extends DetailPageTest {
             type(text);
             assertThat(page.locator(".editor-problem code")).hasText("Line 2");
         }
+        for (var text : List.of("id: a\ncmd: 'a\nmem: 1\ncpus: 1\n", "id: a\n  cmd: a\nmem: 1\n")) {
+            type("");
+            assertThat(region("Validation")).containsText("Expected one definition");
+            type(text);
+            assertThat(page.locator(".editor-problem code")).hasText("Line 2");
+        }
         type("id: a\ncmd: a\n---\nid: b\ncmd: b\n");
         assertThat(region("Validation")).containsText("Line 4 The editor takes one definition.");
     }
