@@ -34,7 +34,7 @@ public final class AppCounts {
         healthy += checked && health.orElse(false) ? change : 0;
         unhealthy += checked && !health.orElse(true) ? change : 0;
         noLongerReady += serving.noLongerReady() ? change : 0;
-        troubled += !health.orElse(true) || serving.noLongerReady() ? change : 0;
+        troubled += instance.failsChecks() ? change : 0;
         unproven += (checked && !health.orElse(false)) || (instance.running() && !serving.ready()) ? change : 0;
     }
 
@@ -74,7 +74,7 @@ public final class AppCounts {
         return noLongerReady;
     }
 
-    /** Returns the number of instances, running or not, that are unhealthy or no longer ready. */
+    /** Returns the number of instances, running or not, that {@link Instance#failsChecks fail their checks}. */
     public int troubled() {
         return troubled;
     }
