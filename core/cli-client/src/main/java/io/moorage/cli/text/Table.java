@@ -1,5 +1,7 @@
 package io.moorage.cli.text;
 
+import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -8,7 +10,10 @@ import java.util.List;
 public final class Table {
     private static final String GAP = "   ";
 
-    private final List<String> titles;
+    private static final Pattern SPACES = Pattern.compile("\\s+");
+private static final Pattern NUMBER = Pattern.compile("-|[0-9]+(\\.[0-9]+)?");
+
+private final List<String> titles;
     private final List<List<String>> rows = new ArrayList<>();
 
     public Table(String... titles) {
@@ -21,7 +26,7 @@ public final class Table {
                     "A row of %d cells in a table of %d columns.".formatted(cells.length, titles.size()));
         }
         rows.add(Arrays.stream(cells)
-                .map(cell -> cell.isEmpty() ? "-" : cell.replaceAll("\\s+", " "))
+                .map(cell -> cell.isEmpty() ? "-" : SPACES.matcher(cell).replaceAll(" "))
                 .map(ControlCharacters::escape)
                 .toList());
         return this;
@@ -36,13 +41,15 @@ public final class Table {
         var lines = new ArrayList<List<String>>();
         lines.add(titles);
         lines.addAll(rows);
-        var text = new StringBuilder();
+        var widths = IntStream.range(0, titles.size()).map(this::width).toArray();
+var numeric = IntStream.range(0, titles.size()).mapToObj(this::numeric).toList();
+var text = new StringBuilder();
         for (List<String> line : lines) {
             var one = new StringBuilder();
             for (int column = 0; column < titles.size(); column++) {
                 String cell = line.get(column);
-                String padding = " ".repeat(width(column) - cell.length());
-                one.append(column == 0 ? "" : GAP).append(numeric(column) ? padding + cell : cell + padding);
+                String padding = " ".repeat(widths[column] - cell.length());
+                one.append(column == 0 ? "" : GAP).append(numeric.get(column) ? padding + cell : cell + padding);
             }
             text.append(one.toString().stripTrailing()).append('\n');
         }
@@ -58,7 +65,7 @@ public final class Table {
     }
 
     private boolean numeric(int column) {
-        return rows.stream().allMatch(row -> row.get(column).matches("-|[0-9]+(\\.[0-9]+)?"))
+        return rows.stream().allMatch(row -> NUMBER.matcher(row.get(column)).matches())
                 && rows.stream().anyMatch(row -> !row.get(column).equals("-"));
     }
 }
