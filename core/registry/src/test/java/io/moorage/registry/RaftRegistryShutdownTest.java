@@ -73,16 +73,16 @@ class RaftRegistryShutdownTest {
 
             // when
             append(registry, 2_000);
-disk.release();
+            disk.release();
 
             // then
             Await.until("the snapshot is kept", this::hasSnapshot);
-try {
-append(registry, 1);
-Await.until("the commands since cause the next one", disk::hasQueuedThreads);
-} finally {
-disk.release(100);
-}
+            try {
+                append(registry, 1);
+                Await.until("the commands since cause the next one", disk::hasQueuedThreads);
+            } finally {
+                disk.release(100);
+            }
         }
     }
 

@@ -225,8 +225,8 @@ class JobsAndBatchesTest extends DetailPageTest {
         // then
         assertThat(page.locator("#task-output")).containsText("second");
         assertThat(row("build 0").getByRole(AriaRole.CELL).nth(3)).hasText("2");
-        var download = page.waitForDownload(
-                () -> row("build 0").getByText("Download").click());
+        var download =
+                page.waitForDownload(() -> row("build 0").getByText("Download").click());
         assertThat(download.suggestedFilename()).endsWith("-outputs.tar");
     }
 

@@ -1,12 +1,12 @@
 package io.moorage.batch;
 
-import io.moorage.api.StatusUuid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
+import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import java.time.Duration;
@@ -90,7 +90,10 @@ class ShownResultsTest {
     }
 
     private String message() {
-        return host.world().get(KIND + "?view=rows&id=a").at("/workloads/0/message").asText();
+        return host.world()
+                .get(KIND + "?view=rows&id=a")
+                .at("/workloads/0/message")
+                .asText();
     }
 
     private JsonNode page() {

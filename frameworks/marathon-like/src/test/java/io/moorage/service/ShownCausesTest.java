@@ -42,7 +42,8 @@ class ShownCausesTest extends FormatScenario {
 
         assertThat(versions().has("rollbackVersion")).isFalse();
         assertThat(versions().get("rollbackRefusal").asText()).contains("already returned", restored);
-        assertThat(send("POST", KIND + "/web?action=rollback&confirm=true", "{}", 409).toString())
+        assertThat(send("POST", KIND + "/web?action=rollback&confirm=true", "{}", 409)
+                        .toString())
                 .contains("already returned");
         assertThat(send("POST", "/v2/rollback/web", "", 404).toString()).contains("already returned");
 

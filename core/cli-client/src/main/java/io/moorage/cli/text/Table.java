@@ -1,19 +1,19 @@
 package io.moorage.cli.text;
 
-import java.util.stream.IntStream;
-import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Columns as wide as their widest cell; numbers stand to the right. */
 public final class Table {
     private static final String GAP = "   ";
 
     private static final Pattern SPACES = Pattern.compile("\\s+");
-private static final Pattern NUMBER = Pattern.compile("-|[0-9]+(\\.[0-9]+)?");
+    private static final Pattern NUMBER = Pattern.compile("-|[0-9]+(\\.[0-9]+)?");
 
-private final List<String> titles;
+    private final List<String> titles;
     private final List<List<String>> rows = new ArrayList<>();
 
     public Table(String... titles) {
@@ -42,8 +42,8 @@ private final List<String> titles;
         lines.add(titles);
         lines.addAll(rows);
         var widths = IntStream.range(0, titles.size()).map(this::width).toArray();
-var numeric = IntStream.range(0, titles.size()).mapToObj(this::numeric).toList();
-var text = new StringBuilder();
+        var numeric = IntStream.range(0, titles.size()).mapToObj(this::numeric).toList();
+        var text = new StringBuilder();
         for (List<String> line : lines) {
             var one = new StringBuilder();
             for (int column = 0; column < titles.size(); column++) {

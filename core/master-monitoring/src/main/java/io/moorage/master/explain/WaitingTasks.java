@@ -1,9 +1,9 @@
 package io.moorage.master.explain;
 
-import io.moorage.workload.json.JsonText;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.offer.AttributeConstraint;
 import io.moorage.workload.offer.RoleClaim;
 import java.util.List;

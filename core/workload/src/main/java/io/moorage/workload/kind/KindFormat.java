@@ -1,6 +1,5 @@
 package io.moorage.workload.kind;
 
-import java.time.Instant;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.Stable;
@@ -8,6 +7,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.spec.Origin;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -79,7 +79,8 @@ public record Outcome(Kind kind, int detail) {
         return switch (kind) {
             case NONE -> "has not finished";
             case SUCCEEDED -> "succeeded";
-            case EXITED -> detail == 0 ? "ran to its end, but its outputs cannot be saved" : "exited with code " + detail;
+            case EXITED ->
+                detail == 0 ? "ran to its end, but its outputs cannot be saved" : "exited with code " + detail;
             case SIGNALLED -> "was killed by signal " + detail;
             case OUT_OF_MEMORY -> "was killed for exceeding its memory limit";
             case TIMED_OUT -> "was killed for exceeding its time limit";

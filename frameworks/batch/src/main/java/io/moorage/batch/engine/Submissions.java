@@ -1,6 +1,5 @@
 package io.moorage.batch.engine;
 
-import io.moorage.workload.child.Owner;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobFormatWriter;
@@ -8,6 +7,7 @@ import io.moorage.framework.model.ImageTag;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
+import io.moorage.workload.child.Owner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;

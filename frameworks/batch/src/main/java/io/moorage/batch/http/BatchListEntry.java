@@ -1,6 +1,5 @@
 package io.moorage.batch.http;
 
-import java.util.stream.IntStream;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
 import io.moorage.batch.engine.Outcome;
@@ -13,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /** Builds the list row of one job, or of the jobs of a workflow. */
 record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
@@ -148,10 +148,8 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
         }
         var cause = jobs.stream()
                 .filter(job -> job.failed() > 0)
-                .max(Comparator.comparing(job -> job.failures().stream()
-                        .findFirst()
-                        .map(Job.Failure::at)
-                        .orElse(Instant.MIN)))
+                .max(Comparator.comparing(job ->
+                        job.failures().stream().findFirst().map(Job.Failure::at).orElse(Instant.MIN)))
                 .map(BatchListEntry::failure)
                 .orElseThrow();
         return sum(Job::tasks) == 1 ? cause : "%d of %d failed. %s".formatted(failed, sum(Job::tasks), cause);
@@ -170,7 +168,11 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
                                         job.outcome(ordinal).sentence()))
                         .findFirst()
                         .orElseThrow());
-        return job.definition().step().map(step -> "Step %s: ".formatted(step.name())).orElse("") + sentence;
+        return job.definition()
+                        .step()
+                        .map(step -> "Step %s: ".formatted(step.name()))
+                        .orElse("")
+                + sentence;
     }
 
     private long sum(ToLongFunction<Job> count) {

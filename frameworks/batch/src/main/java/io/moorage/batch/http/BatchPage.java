@@ -1,6 +1,5 @@
 package io.moorage.batch.http;
 
-import java.util.Comparator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
@@ -14,6 +13,7 @@ import io.moorage.workload.page.Section;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -167,7 +167,8 @@ record BatchPage(BatchEngine engine, Turn turn, String id, List<Job> jobs) {
                     Duration.ofSeconds((long) Math.ceil(job.path("secondsLeft").asDouble()));
             content.text("About").duration(left).text("left");
         }
-        var retried = members.stream().flatMap(one -> one.firstStartedAt().stream()).toList();
+        var retried =
+                members.stream().flatMap(one -> one.firstStartedAt().stream()).toList();
         Stream.concat(retried.stream(), time(job, "startedAt").stream())
                 .min(Comparator.naturalOrder())
                 .flatMap(start -> time(job, "endedAt").map(end -> Duration.between(start, end)))

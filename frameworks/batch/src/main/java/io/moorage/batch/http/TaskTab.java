@@ -1,7 +1,7 @@
 package io.moorage.batch.http;
 
-import io.moorage.batch.engine.Outcome;
 import io.moorage.batch.engine.Job;
+import io.moorage.batch.engine.Outcome;
 import io.moorage.batch.http.TaskRoutes.Row;
 import io.moorage.workload.page.Button;
 import io.moorage.workload.page.Content;

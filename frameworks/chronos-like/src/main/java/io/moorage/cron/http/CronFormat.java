@@ -1,7 +1,5 @@
 package io.moorage.cron.http;
 
-import io.moorage.workload.json.Problems;
-import io.moorage.workload.json.Dialect;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.cron.engine.Commands;
@@ -22,6 +20,8 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
 import io.moorage.workload.format.bundled.BundledFields;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.Problems;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.RejectedException;

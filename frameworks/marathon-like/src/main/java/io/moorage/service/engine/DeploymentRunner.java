@@ -1,6 +1,5 @@
 package io.moorage.service.engine;
 
-import java.util.LinkedHashMap;
 import io.moorage.framework.model.Result;
 import io.moorage.service.engine.Commands.Change;
 import io.moorage.service.engine.stored.App;
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -305,13 +305,14 @@ final class DeploymentRunner {
         var targets = new LinkedHashMap<App, App>();
         for (var step : failed.steps()) {
             if (step.action() != Action.StartApplication) {
-                before(failed, step).ifPresent(before -> restored(failed, step, before).ifPresent(target -> {
-                    state.app(step.appId()).ifPresent(current -> targets.put(current, target));
-                    changes.wantAgain(
-                            target,
-                            keepingScale(target.definition()
-                                    .withInstances(before.definition().instances())));
-                }));
+                before(failed, step)
+                        .ifPresent(before -> restored(failed, step, before).ifPresent(target -> {
+                            state.app(step.appId()).ifPresent(current -> targets.put(current, target));
+                            changes.wantAgain(
+                                    target,
+                                    keepingScale(target.definition()
+                                            .withInstances(before.definition().instances())));
+                        }));
             } else if (step.stage() > failed.stage()) {
                 changes.remove(step.appId());
             }

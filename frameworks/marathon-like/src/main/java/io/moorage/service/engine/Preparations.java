@@ -76,7 +76,9 @@ final class Preparations {
     }
 
     private void noteObstacle(AppId id, TaskStatus status, boolean counts) {
-        if (counts && status.state() == TaskState.TASK_STARTING && !status.message().isEmpty()) {
+        if (counts
+                && status.state() == TaskState.TASK_STARTING
+                && !status.message().isEmpty()) {
             obstacles.put(id, status);
         } else if (!obstacles.isEmpty()) {
             obstacles.computeIfPresent(id, (app, known) -> known.taskId().equals(status.taskId()) ? null : known);

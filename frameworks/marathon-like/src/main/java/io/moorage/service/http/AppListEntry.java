@@ -1,7 +1,7 @@
 package io.moorage.service.http;
 
-import io.moorage.framework.model.Syntax;
 import io.moorage.api.TaskState;
+import io.moorage.framework.model.Syntax;
 import io.moorage.service.engine.AppCounts;
 import io.moorage.service.engine.FinishedInstances;
 import io.moorage.service.engine.ServiceEngine;

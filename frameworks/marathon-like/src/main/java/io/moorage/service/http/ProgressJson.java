@@ -86,10 +86,13 @@ final class ProgressJson {
     static Optional<String> failure(ServiceEngine engine, App app) {
         var failure = recentFailure(engine, app);
         return AutomaticRollback.current(engine, app)
-                .filter(rollback -> failure.stream().allMatch(failed -> failed.version().isBefore(rollback.at())))
+                .filter(rollback ->
+                        failure.stream().allMatch(failed -> failed.version().isBefore(rollback.at())))
                 .map(AutomaticRollback::sentence)
                 .or(() -> failure.map(outcome -> "The deployment of version %s failed: %s"
-                        .formatted(Timestamps.print(outcome.version()), outcome.failure().orElseThrow())));
+                        .formatted(
+                                Timestamps.print(outcome.version()),
+                                outcome.failure().orElseThrow())));
     }
 
     /** A failure is of interest until the version after its rollback. */

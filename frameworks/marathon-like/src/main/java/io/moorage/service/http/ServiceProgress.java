@@ -73,8 +73,8 @@ final class ServiceProgress {
         if (desired == 0 && counts.running() + counts.staged() == 0) {
             return finished() ? "finished" : "suspended";
         }
-if (counts.unhealthy() > 0) {
-return counts.troubled() > 0 ? "unhealthy" : "starting";
+        if (counts.unhealthy() > 0) {
+            return counts.troubled() > 0 ? "unhealthy" : "starting";
         }
         if (counts.staged() > 0) {
             return "starting";

@@ -30,12 +30,14 @@ record ServiceVersions(ServiceEngine engine) implements Versions {
         var failure = AutomaticRollback.from(history, app.version())
                 .map(AutomaticRollback::sentence)
                 .or(() -> outcome.flatMap(Outcome::failure));
-        boolean automatic =
-                history.rollbacks().stream().anyMatch(rollback -> rollback.version().equals(app.version()));
+        boolean automatic = history.rollbacks().stream()
+                .anyMatch(rollback -> rollback.version().equals(app.version()));
         return new Version(
                 Timestamps.print(app.version()),
                 Optional.of(app.version()),
-                automatic ? Optional.of(AutomaticRollback.AUTHOR) : engine.state().author(app),
+                automatic
+                        ? Optional.of(AutomaticRollback.AUTHOR)
+                        : engine.state().author(app),
                 StoredForm.of(app.definition()),
                 failure.isPresent() ? Optional.of("failed") : outcome.map(known -> "healthy"),
                 failure);

@@ -218,7 +218,10 @@ public final class BatchVerb extends AskingVerb {
         columns.put("INDEX", result -> result.path("index").asText());
         columns.put("STATE", result -> result.path("state").asText());
         columns.put("EXIT", BatchVerb::exit);
-        columns.put("ATTEMPTS", result -> result.path(result.has("launches") ? "launches" : "tries").asText());
+        columns.put(
+                "ATTEMPTS",
+                result -> result.path(result.has("launches") ? "launches" : "tries")
+                        .asText());
         if (page.stream().anyMatch(result -> result.has("revocable"))) {
             columns.put("RESOURCES", result -> Revocability.of(result).orElse("regular"));
         }

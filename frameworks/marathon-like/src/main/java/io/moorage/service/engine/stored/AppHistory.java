@@ -123,7 +123,9 @@ public record AppHistory(
 
     /** Returns the automatic rollback after which the app has not been updated or restarted. */
     public Optional<Rollback> rollbackOf(App app) {
-        return rollbacks.stream().findFirst().filter(last -> !app.configVersion().isAfter(last.version));
+        return rollbacks.stream()
+                .findFirst()
+                .filter(last -> !app.configVersion().isAfter(last.version));
     }
 
     /** Replaces or removes an outcome, and keeps the order. */

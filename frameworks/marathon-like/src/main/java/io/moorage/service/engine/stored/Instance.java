@@ -182,7 +182,9 @@ public record Instance(
         var results = details.healthResults();
         return !healthy.orElse(true)
                 && results.stream().allMatch(result -> result.consecutiveFailures() == 0)
-                && results.stream().anyMatch(result -> !result.alive() && result.lastFailure().isPresent());
+                && results.stream()
+                        .anyMatch(result ->
+                                !result.alive() && result.lastFailure().isPresent());
     }
 
     /** Returns whether a check fails that should pass by now. */
