@@ -63,6 +63,17 @@ class DemandTest {
     }
 
     @Test
+    void shouldKeepNoPlaceOnAnAgentThatIsGone() {
+        put("'cpus':0.01,'instances':120");
+        host.settle(3);
+
+        host.update(firstTask(), TaskState.TASK_GONE_BY_OPERATOR);
+        host.advance(Duration.ofSeconds(1));
+
+        assertThat(demand().replaces()).isEmpty();
+    }
+
+    @Test
     void shouldReportFixedPortsAndTheExecutorOfAPod() {
         host.request("POST", "/v2/pods", """
                 {'id':'/app','scaling':{'kind':'fixed','instances':2},'executorResources':{'cpus':0.5,'mem':10},

@@ -24,11 +24,13 @@ import io.moorage.workload.task.TaskEnd;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reports the waiting instances of each app to the master, with the terminated ones whose places they take. */
 final class AppDemand {
@@ -39,6 +41,9 @@ final class AppDemand {
 
     /** The instances whose resources the master may be holding, oldest first. */
     private final Map<AppId, List<Vacancy>> vacancies = new HashMap<>();
+
+    /** The apps with a new vacancy in this turn. */
+    private final Set<AppId> unreported = new HashSet<>();
 
     private final Map<AppId, Demand> onNewAgents = new LinkedHashMap<>();
     private boolean onNewAgentsChanged;
@@ -66,17 +71,21 @@ final class AppDemand {
         }
     }
 
-    /** Notes a place to keep. An instance with volumes has a reservation, and a disrupted one had to leave its place. */
+    /** Notes a place to keep. An instance with volumes has a reservation, a disrupted one had to leave its place, and a lost one's agent is gone. */
     void terminated(Turn turn, Instance instance, TaskStatus status) {
         boolean wanted = state.app(instance.appId())
                 .filter(app ->
                         app.definition().instances() > 0 && !app.definition().resident())
                 .isPresent();
         var end = TaskEnd.of(status);
-        if (wanted && !end.disrupted() && end.cause() != TaskEnd.Cause.STALE_OFFER) {
+        if (wanted
+                && !end.disrupted()
+                && end.result() != TaskEnd.Result.UNKNOWN
+                && end.cause() != TaskEnd.Cause.STALE_OFFER) {
             var places = vacancies.computeIfAbsent(instance.appId(), id -> new ArrayList<>());
             if (places.size() < Demand.REPLACES_MAX) {
                 places.add(new Vacancy(instance, turn.now().plus(ServiceEngine.HOLD)));
+                unreported.add(instance.appId());
             }
         }
     }
@@ -128,7 +137,7 @@ final class AppDemand {
     boolean keepPlaces(Turn turn, AppId id, int waiting) {
         var places = vacancies.getOrDefault(id, List.of());
         boolean keeps = !places.isEmpty() && !surplus(places.getLast().instance());
-        if (keeps) {
+        if (keeps && unreported.contains(id)) {
             report(turn, id, Math.max(1, waiting), Optional.empty());
         }
         return keeps;
@@ -145,6 +154,7 @@ final class AppDemand {
     }
 
     void settle(Turn turn) {
+        unreported.clear();
         reporter.settle(turn);
         if (onNewAgentsChanged) {
             onNewAgentsChanged = false;
