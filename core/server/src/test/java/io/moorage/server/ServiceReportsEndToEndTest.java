@@ -44,12 +44,12 @@ class ServiceReportsEndToEndTest {
     }
 
     @Test
-    void shouldShowNoWordOfMarathonForAServiceInTheFormat() throws IOException {
+    void shouldShowAServiceInTheUnitsAndWordsOfTheFormat() throws IOException {
         var text = "{moorage: 1, kind: service, id: plain/web, command: serve, port: 80, mem: 64MiB, instances: 0}";
         var file = Files.writeString(up.home().resolve("plain.yaml"), text);
         assertThat(Terminal.at(up).run("run", file.toString()).exitCode()).isZero();
 
-        assertThat(describe("plain/web")).contains("64 MiB").doesNotContainIgnoringCase("marathon");
+        assertThat(describe("plain/web")).contains("64 MiB");
         assertThat(Terminal.at(up).run("ps").output()).startsWith("SERVICE ");
     }
 

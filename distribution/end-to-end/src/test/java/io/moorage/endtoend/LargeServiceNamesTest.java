@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("root")
 @Tag("hosts")
 class LargeServiceNamesTest {
+    @SuppressWarnings("InlineFormatString") // A definition is easier to read on its own.
     private static final String SERVER = """
             {"id": "/%s", "instances": 6, "cpus": 0.01, "mem": 16,
              "cmd": "exec busybox nc -ll -p $PORT0 -e echo $PORT0",

@@ -75,8 +75,9 @@ class ListingCostTest {
     }
 
     private void run(String id, int instances) {
-        var app = "{'cmd': 'serve', 'cpus': 0.01, 'mem': 1, 'portDefinitions': [], 'instances': %d}";
-        var response = host.request("PUT", "/v2/apps/" + id, app.formatted(instances));
+        var app =
+                "{'cmd': 'serve', 'cpus': 0.01, 'mem': 1, 'portDefinitions': [], 'instances': %d}".formatted(instances);
+        var response = host.request("PUT", "/v2/apps/" + id, app);
         assertThat(response.status()).as(response.body().toUtf8()).isBetween(200, 201);
         host.settle(30);
     }

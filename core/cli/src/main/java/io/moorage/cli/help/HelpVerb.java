@@ -27,6 +27,7 @@ public final class HelpVerb implements Runnable {
     @Option(names = "--all", description = "list all commands")
     private boolean all;
 
+    @SuppressWarnings("UnusedVariable") // Picocli reads it.
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,

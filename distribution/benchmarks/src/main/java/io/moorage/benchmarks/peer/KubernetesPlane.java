@@ -31,6 +31,7 @@ final class KubernetesPlane implements ControlPlane {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final String SERVING = "--bind-address=127.0.0.1 --tls-cert-file=cert --tls-private-key-file=key ";
 
+    @SuppressWarnings("InlineFormatString") // It is a document of its own.
     private static final String CLIENT = """
             apiVersion: v1
             kind: Config
@@ -47,12 +48,14 @@ final class KubernetesPlane implements ControlPlane {
             clientConnection: {kubeconfig: client.yaml, qps: 10000, burst: 10000}
             """;
 
+    @SuppressWarnings("InlineFormatString") // It is a document of its own.
     private static final String NODE = """
             {"metadata": {"name": "n%1$d"}, "status": {
               "capacity": {"cpu": "%2$d", "memory": "%2$dGi", "pods": "%2$d"},
               "conditions": [{"type": "Ready", "status": "True"}]}}
             """;
 
+    @SuppressWarnings("InlineFormatString") // It is a document of its own.
     private static final String REPLICA_SET = """
             {"metadata": {"name": "w%1$d"}, "spec": {
               "replicas": %2$d,

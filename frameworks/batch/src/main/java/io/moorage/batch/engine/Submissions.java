@@ -7,7 +7,6 @@ import io.moorage.framework.model.ImageTag;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
-import io.moorage.workload.child.Owner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -153,12 +152,7 @@ public final class Submissions {
                     id);
         }
         // An owner, such as an application with its migration, runs its jobs again with every change.
-        boolean owned = given.getFirst()
-                .spec()
-                .options()
-                .origin()
-                .flatMap(origin -> origin.source().flatMap(Owner::ofSource))
-                .isPresent();
+        boolean owned = given.getFirst().spec().options().owner().isPresent();
         var warnings = !owned && existing.stream().allMatch(Job::over)
                 ? List.of(
                         "'%s' has finished with another definition. It runs again, and its earlier results are discarded."

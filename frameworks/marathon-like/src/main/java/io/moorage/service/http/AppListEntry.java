@@ -1,7 +1,6 @@
 package io.moorage.service.http;
 
 import io.moorage.api.TaskState;
-import io.moorage.framework.model.Syntax;
 import io.moorage.service.engine.AppCounts;
 import io.moorage.service.engine.FinishedInstances;
 import io.moorage.service.engine.ServiceEngine;
@@ -11,6 +10,7 @@ import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.engine.stored.Exit;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.engine.stored.LaunchDelay;
+import io.moorage.service.format.ServiceWriter;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.ListEntry.Status;
 import java.time.Duration;
@@ -160,10 +160,7 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                     && counts().outdated(app) > 0
                     && instances().anyMatch(instance -> !instance.stopping() && !app.matches(instance))) {
                 entry.alternativeFix("lower '%s' so that an old instance stops first"
-                        .formatted(
-                                Syntax.of(app.definition().spec()) == Syntax.FORMAT
-                                        ? "update.keep"
-                                        : "minimumHealthCapacity"));
+                        .formatted(ServiceWriter.keptCapacityField(app.definition())));
             }
         } else {
             engine.resizeWait(app.id())

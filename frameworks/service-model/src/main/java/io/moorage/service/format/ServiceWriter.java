@@ -118,6 +118,11 @@ public final class ServiceWriter {
                         .equals(CanaryShare.omit(write(other)).toString());
     }
 
+    /** Returns the name of the field, in the service's syntax, for the capacity that an update keeps. */
+    public static String keptCapacityField(AppDefinition app) {
+        return isImported(app) ? "minimumHealthCapacity" : "update.keep";
+    }
+
     private static boolean isImported(AppDefinition app) {
         return Syntax.of(app.spec()) == Syntax.IMPORTED;
     }

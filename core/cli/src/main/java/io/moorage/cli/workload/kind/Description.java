@@ -13,7 +13,6 @@ import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.traffic.RequestFigures;
 import io.moorage.protocol.api.AcmeApi;
 import io.moorage.protocol.api.CertificateApi;
-import io.moorage.workload.format.FieldTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -64,10 +63,7 @@ record Description(Verb verb, WorkloadReport report) {
             var text = detail.path("text").asText();
             field(label, label.matches("command|failed") ? text : Listing.withRelativeTimes(text, verb.now()));
         }
-        // The names of Mesos-DNS are for workloads in Marathon's syntax.
-        if (json.has("dns")
-                && !FieldTable.selects(json.path("definition"))
-                && !json.path("details").findValuesAsText("label").contains("DNS name")) {
+        if (json.has("dns") && !json.path("details").findValuesAsText("label").contains("DNS name")) {
             var names = new DnsNames(json.get("dns"));
             field("DNS name", names.name().orElse("none"));
             names.shortenedSrvName().ifPresent(name -> field("SRV name", name));
