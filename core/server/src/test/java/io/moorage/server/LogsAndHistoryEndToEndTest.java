@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A tenant reads the logs, outputs and history of past tasks. */
-@Tag("system")
+@Tag("gate")
 @Timeout(180)
 class LogsAndHistoryEndToEndTest {
     private static LocalCluster up;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * volume may not be destroyed, and in the end a command must reach every write that no disk failure or deletion has removed.
  */
 @Tag("simulation")
-@Tag("slow")
+@Tag("gate")
 class VolumeOperationsTest {
     private static final String NAME = "orders";
     private static final Role ROLE = Role.DEFAULT;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks the OpenAPI document against a real cluster with all bundled plugins. It needs no browser. */
 @Timeout(120)
-@Tag("system")
+@Tag("gate")
 class OpenApiResponsesTest {
     private static final String SMALL = "'cpus':0.01,'mem':16";
     private static final String ENGINE = "{'id':'tiny','template':{" + SMALL + ",'hints':{'Greet':'echo hello'},"

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Requests through a real proxy to a job, an engine and an installed plugin's kind. */
 @Tag("python")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("system")
+@Tag("gate")
 class RoutesOfAllKindsEndToEndTest {
     private static final String SERVER =
             "mkdir -p www && cd www && echo %s >index.html && exec python3 -m http.server %s";

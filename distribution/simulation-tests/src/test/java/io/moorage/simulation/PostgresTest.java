@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** The decisions of the operator of databases, with the production master, agents and services. */
 @SchedulerTest(PostgresOperator.class)
 @WithKinds("service")
-@Tag("slow")
+@Tag("gate")
 class PostgresTest {
     private static final String KIND = "/moorage/v1/workloads/postgres";
     private static final String DB = KIND + "/shop/db";

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /** Runs releases of applications with the production master, agents and frameworks. */
 @SchedulerTest(ApplicationOperator.class)
 @WithKinds({"service", "batch", "cron"})
-@Tag("slow")
+@Tag("gate")
 class ReleaseTest {
     private static final int SEEDS = 4;
 
