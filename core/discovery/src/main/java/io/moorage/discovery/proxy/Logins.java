@@ -96,15 +96,17 @@ final class Logins implements AutoCloseable {
     }
 
     private boolean verify(Attempt attempt, String credentials) {
+        boolean valid = false;
         try {
-            boolean valid = attempt.login().accepts(credentials);
-            if (valid) {
-                accepted.put(attempt.login(), attempt.digest());
-            }
+            valid = attempt.login().accepts(credentials);
             return valid;
         } finally {
+            // One step, so that an accepted password no longer takes the place of a waiting one.
             synchronized (this) {
                 waiting.remove(attempt);
+                if (valid) {
+                    accepted.put(attempt.login(), attempt.digest());
+                }
             }
         }
     }
