@@ -80,6 +80,7 @@
     <module>core/cli-cluster</module>
     <module>core/cli-migration</module>
     <module>core/cli</module>
+    <module>core/master-views</module>
     <module>core/server</module>
     <module>core/replay</module>
     <module>distribution/benchmarks</module>

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# "moor cache": creates the client cache, and the start and keeper caches. A command that ran without its cache calls this
+# "moor cache": creates the two client caches, and the start and keeper caches. A command that ran without its cache calls this
 # in the background. So the JVMs run at the lowest priority, and a file gets its final name only when it is complete.
 
 . "$libexec/server-cache.sh"
@@ -10,29 +10,34 @@ WORK_SECONDS_MAX=300
 create_caches() {
   local status=0
   find_app built
-  if [ "${1:-}" = client ]; then
-    create_client_cache
-  else
-    # The quick one comes first, and its failure does not prevent the other.
-    "$root/moor" cache client || status=$?
-    create_start_cache
-    return "$status"
-  fi
+  # The quick ones come first, and a failure does not prevent the next.
+  case ${1:-} in
+    short) create_client_cache short ;;
+    client)
+      "$root/moor" cache short || status=$?
+      create_client_cache client
+      ;;
+    *)
+      "$root/moor" cache client || status=$?
+      create_start_cache
+      ;;
+  esac
+  return "$status"
 }
 
 # Records common commands against a stand-in master on loopback, with and without TLS. It needs no agent, so that it works on
-# every host that has clients.
+# every host that has clients. $1 is the cache: "client" or "short".
 create_client_cache() {
   local name="the cache for client commands" java=(nice -n 19 "$java_home/bin/java")
   local client_cache client_jars client_class_path changed flags=() record create
-  find_client_cache
-  begin_work "$name" "$client_cache" making-client || return 0
-  delete_old_caches "${client_cache%/*}" client
+  find_client_cache "$1"
+  begin_work "$name" "$client_cache" "making-$1" || return 0
+  delete_old_caches "${client_cache%/*}" "$1"
   add_client_flags ps
   choose_training_flags "$work/cache"
   if ! {
     "${java[@]}" "${flags[@]}" -cp "$app/moor.jar" io.moorage.cli.training.StandInMaster "$work/home" \
-      "$java_home/bin/java" "${flags[@]}" "${record[@]}" -cp "$client_class_path" io.moorage.cli.training.TrainingRun &&
+      "$java_home/bin/java" "${flags[@]}" "${record[@]}" -cp "$client_class_path" io.moorage.cli.training.TrainingRun "$1" &&
       "${java[@]}" "${flags[@]}" "${create[@]}" -cp "$client_class_path" && [ -s "$work/cache" ]
   } >"$work/log" 2>&1 </dev/null; then
     fail_training "$name" "$client_cache" "The training run" "client commands"

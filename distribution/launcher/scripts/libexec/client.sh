@@ -25,12 +25,23 @@ is_client_command() {
   return 1
 }
 
+# Returns whether the class ShortPath can run the command. It would pass any other one on, but without the classes in its cache.
+takes_short_path() {
+  local word
+  case $1 in ps | describe | explain | logs) ;; *) return 1 ;; esac
+  for word in "${@:2}"; do
+    case $word in -m | --master | -o) ;; -* | text) return 1 ;; esac
+  done
+  [[ $1 != ps || $# = 1 || ($2 == -* && $(($# % 2)) = 1) ]]
+}
+
 # Replaces this process with the command if the client cache exists. Otherwise it appends to the caller's array flags
 # the properties with which the command creates the cache in the background (see the class ClientCache).
 try_client_cache() {
-  local client_cache client_jars client_class_path changed option=SharedArchiveFile
+  local client_cache client_jars client_class_path changed option=SharedArchiveFile kind=client main=Moor
+  if takes_short_path "$@"; then kind=short main=ShortPath; fi
   # Bash repeats its warning about a missing locale when it returns to it.
-  find_client_cache 2>/dev/null
+  find_client_cache "$kind" 2>/dev/null
   [ -n "$client_cache" ] || return 0
   flags+=("-Dmoorage.cache.maker=$root/moor" "-Dmoorage.cache.client=$client_cache")
   [ -s "$client_cache" ] || return 0
@@ -45,7 +56,7 @@ try_client_cache() {
   # A checksum would take a tenth of the command's time. If damage crashes the JVM, the next command runs without the cache.
   flags+=("-XX:OnError=rm -f \"\$HOME\"/.moor/cache/${client_cache##*/}")
   add_final_flags
-  exec "$java_home/bin/java" "${flags[@]}" -cp "$client_class_path" io.moorage.cli.Moor "$@"
+  exec "$java_home/bin/java" "${flags[@]}" -cp "$client_class_path" "io.moorage.cli.$main" "$@"
 }
 
 # Appends the flags of client command $1. A cache needs the same ones as its training run.
@@ -61,7 +72,8 @@ add_client_flags() {
   [ "$java_version" -lt 24 ] || flags+=(--enable-native-access=ALL-UNNAMED)
 }
 
-# Sets client_cache, client_jars and client_class_path; all are empty if there can be no cache. JDK 25 would run a cache's
+# Sets client_cache, client_jars and client_class_path for the cache $1 ("client" or "short"); all are empty if there can be none.
+# JDK 25 would run a cache's
 # classes even after their jar has changed. So the file's name identifies the JDK and the build: a checkout has a directory
 # for each build, and an archive has the checksum of its jars.
 find_client_cache() {
@@ -81,7 +93,7 @@ find_client_cache() {
   id=${java_home#"$app"}$app$checksum
   [ "${#id}" -le "$CACHE_ID_MAX" ] || id=${id: -$CACHE_ID_MAX}
   id=$java_release-$id
-  client_cache=$cache_directory/client-${id//[!a-zA-Z0-9]/-}
+  client_cache=$cache_directory/$1-${id//[!a-zA-Z0-9]/-}
 }
 
 # Sets changed to the newest of the JDK and the jars, if it is newer than the client cache. Returns 1 if none is.

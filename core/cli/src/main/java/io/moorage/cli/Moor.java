@@ -88,7 +88,7 @@ public final class Moor {
 
     /** These run without picocli if they have no arguments, because its reading of annotations takes a third of their time. */
     static final List<String> COMPLETE_WITHOUT_ARGUMENTS =
-            List.of("ps", "agents", "frameworks", "jobs", "masters", "shares", "top");
+            List.of("agents", "frameworks", "jobs", "masters", "shares", "top");
 
     /** The commands that run plugins, which need the host's certificates and time zones. */
     private static final List<String> PLUGIN_HOSTS = List.of("up", "master", "agent", "plugin");
@@ -241,7 +241,7 @@ public final class Moor {
     }
 
     /** No stack trace for people who did nothing wrong, unless they ask. */
-    private static int bug(Exception broken, Invocation invocation) {
+    static int bug(Exception broken, Invocation invocation) {
         if (broken instanceof FailedException failed) {
             return Failures.print(failed, false, invocation).code();
         }

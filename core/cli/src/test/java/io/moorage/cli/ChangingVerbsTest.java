@@ -97,6 +97,8 @@ class ChangingVerbsTest {
         // given
         master.answer("GET /v2/apps/new", 404, "{}").answer("POST /v2/apps", 201, "{\"id\":\"/new\"}");
 
+        master.answer("GET /moorage/v1/explain/fit", 200, "{\"cause\": \"It needs 64 cpus.\"}");
+
         // when
         var result = terminal.run("run", file(NEW.replace("0.25", "64")));
 
@@ -106,18 +108,15 @@ class ChangingVerbsTest {
         assertThat(result.errors())
                 .contains("cannot be placed on any agent")
                 .contains(
-                        "One instance needs 64 cpus, agent harbour has 8 cpus; one instance needs 64 cpus, agent quay has 2")
+                        "It needs 64 cpus.")
                 .contains("moor rm /new");
     }
 
     @Test
-    void shouldNotJudgeByAgentsThatTheMasterHasNotHeardYet() throws IOException {
+    void shouldNotJudgeWhileTheMasterCannotTell() throws IOException {
         // given: as another master leads since a second ago
         master.answer("GET /v2/apps/new", 404, "{}").answer("POST /v2/apps", 201, "{\"id\":\"/new\"}");
-        master.answerNow(
-                "GET /moorage/v1/state",
-                200,
-                "{\"agents\":[{\"id\":\"S1\",\"hostname\":\"harbour\",\"connected\":false,\"resources\":{}}]}");
+        master.answer("GET /moorage/v1/explain/fit", 503, "{\"cause\": \"No leader.\"}");
 
         // when
         var result = terminal.run("run", file(NEW.replace("0.25", "64")), "--dry-run");
@@ -191,14 +190,17 @@ class ChangingVerbsTest {
 
         // when
         var scale = terminal.run("run", file("{\"id\":\"/web\",\"instances\":5}"), "--dry-run");
-        var large = terminal.run("run", file("{\"id\":\"/web\",\"cpus\":7.75}"), "--dry-run");
         var same = terminal.run("run", file("{\"id\":\"/web\",\"cpus\":0.250}"), "--dry-run");
+        master.answer("GET /moorage/v1/explain/fit", 200, "{}");
+        master.answer("GET /moorage/v1/explain/fit", 200, "{\"cause\": \"It is full.\"}");
+        var large = terminal.run("run", file("{\"id\":\"/web\",\"cpus\":7.75}"), "--dry-run");
 
         // then
         assertThat(scale.output()).contains("Would start 3 more; existing instances keep running.");
         assertThat(large.output())
                 .contains(
-                        "Would have to wait: One instance needs 7.75 cpus, agent harbour currently has only 7.5 cpus");
+                        "Would have to wait: It is full.");
+        assertThat(master.requests()).anyMatch(request -> request.matches(".*/explain/fit.*cpus=7.75.*now=true"));
         assertThat(same.output()).contains("No changes.");
     }
 

@@ -62,6 +62,27 @@ class ExplainRoutesTest {
         }
     }
 
+    @Test
+    void shouldSayWhetherAnAgentIsLargeEnoughForATask() throws IOException {
+        try (var master = RunningMaster.start(data, Map.of())) {
+            // given
+            var agent = FakeAgent.registered(master.port(), "host1", Resources.of(8, 1024, 0));
+            Await.eventually("it fits", () -> !master.json(ROOT + "/fit?cpus=8&mem=1024").containsKey("cause"));
+
+            // when, then
+            assertThat(master.json(ROOT + "/fit?cpus=9").getString("cause"))
+                    .isEqualTo("One instance needs 9 cpus, agent host1 has 8 cpus.");
+            assertThat(master.json(ROOT + "/fit?cpus=9&now=true").getString("cause"))
+                    .contains("currently has only 8 cpus");
+            assertThat(master.json(ROOT + "/fit?resource.fpgas=1").getString("cause"))
+                    .contains("has 0 fpgas");
+            assertThat(master.json(ROOT + "/fit?cpus=1&role=eng&accepts=eng").getString("cause"))
+                    .as("only resources that are reserved for the role")
+                    .contains("has 0 cpus");
+            agent.close();
+        }
+    }
+
     private static JsonObject only(JsonObject explanation) {
         var refusals = explanation.getJsonArray("claimants").getJsonObject(0).getJsonArray("refusals");
         assertThat(refusals).hasSize(1);

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.trust.NativeHandshakes;
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.endpoints.ProcessLog;
@@ -437,6 +438,8 @@ public final class Kernel {
     private void warmUpIfStandby(long timer) {
         if (otherLeader().isPresent() && context.vertx().cancelTimer(timer)) {
             plugins.host().warmUp();
+            // After a failover, every agent makes a handshake with this master.
+            resources.trust().ifPresent(any -> Thread.ofPlatform().daemon().start(NativeHandshakes::loadAndInstall));
             Thread.ofPlatform()
                     .daemon()
                     .name("warm-up")

@@ -7,6 +7,7 @@ import io.moorage.cli.Terminal;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterAddress;
+import io.moorage.protocol.api.ViewApi;
 import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,6 +69,7 @@ class CommandLineTest {
     void shouldPreferTheOptionThenTheVariableThenTheLastUp() throws IOException {
         try (var master = new FakeMaster()) {
             // given
+            master.answer("GET " + ViewApi.VIEW_WORKLOADS.url(), 200, "{\"output\": \"\"}");
             var invocation = new Invocation(System.out, System.err, Map.of(), home, InstantSource.system(), List.of());
             var address = MasterAddress.parse(master.address(), "test");
             String dead = "127.0.0.1:" + Ports.free();

@@ -38,6 +38,7 @@ class BundledNamesTest {
                 "core/master-mesos",
                 "core/master-integrations",
                 "core/master-monitoring",
+                "core/master-views",
                 "core/engine",
                 "core/cli",
                 "core/cli-client",

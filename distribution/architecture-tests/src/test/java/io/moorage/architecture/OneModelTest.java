@@ -66,7 +66,8 @@ class OneModelTest {
                 "core/master-certificates",
                 "core/master-mesos",
                 "core/master-integrations",
-                "core/master-monitoring"
+                "core/master-monitoring",
+                "core/master-views"
             })
     void shouldKnowTheLabelsOfMarathonLbOnlyInTheirReaderAndWriter(String module) throws IOException {
         assertThat(find(module, LABEL, Pattern.compile("ProxyLabel(Reader|Writer)")))

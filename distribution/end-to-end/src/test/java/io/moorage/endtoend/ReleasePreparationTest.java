@@ -34,7 +34,7 @@ class ReleasePreparationTest {
         var shell = python.shell("shop");
 
         submit(shell, "leaf", 99999);
-        assertThat(awaitRelease(1).path("message").asText()).contains("fits on no agent", "the largest agent");
+        assertThat(awaitRelease(1).path("message").asText()).contains("fits on no agent", "One instance needs");
 
         submit(shell, "leaf", 128);
         python.cluster.kill();

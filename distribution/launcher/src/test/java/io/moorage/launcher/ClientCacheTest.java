@@ -40,14 +40,32 @@ class ClientCacheTest {
 
         // then
         assertThat(before.output()).contains(ALL_JARS, "-Dmoorage.cache.client=" + caches);
-        assertThat(moor.run(young, "logs", "a b").output())
+        assertThat(moor.run(young, "logs", "a b", "-f").output())
                 .contains("-XX:AOTCache=" + caches.resolve("client-25-"), "/lib/picocli-4.jar", "Moor\nlogs\na b\n")
                 .contains("--enable-native-access=ALL-UNNAMED")
                 .doesNotContain("hazelcast");
         assertThat(moor.run(old, "ps").output())
-                .contains("-XX:SharedArchiveFile=" + caches.resolve("client-21-"))
+                .contains("-XX:SharedArchiveFile=" + caches.resolve("short-21-"))
                 .doesNotContain(ALL_JARS, "UserThreadWaitAttemptsAtExit", "AOTReplayTraining");
         assertThat(moor.startCaches()).hasSize(1);
+    }
+
+    @Test
+    void shouldGiveOnlyTheUsualReadingCommandsTheShortPath() throws Exception {
+        // given
+        var moor = MoorFolder.archive(folder);
+        moor.bundledRuntime("25.0.3");
+
+        // when
+        moor.run(NOTHING, "cache", "client");
+
+        // then
+        for (var line : List.of("ps", "ps -o json -m a:1", "describe web", "explain -m a:1 web", "logs web")) {
+            assertThat(moor.run(NOTHING, line.split(" ")).output()).as(line).contains("/short-25", "cli.ShortPath\n");
+        }
+        for (var line : List.of("ps web", "ps --tasks", "ps -o text", "describe -h", "logs web -f", "rm web")) {
+            assertThat(moor.run(NOTHING, line.split(" ")).output()).as(line).contains("/client-25", "cli.Moor\n");
+        }
     }
 
     @Test

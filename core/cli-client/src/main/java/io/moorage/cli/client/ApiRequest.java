@@ -22,6 +22,11 @@ public record ApiRequest<Q, R>(Operation<Q, R> operation, String url, Optional<J
                 operation, url + separator + name + "=" + MasterClient.query(value.toString()), body, slow);
     }
 
+    /** Adds the parameter if it has a value. */
+    public ApiRequest<Q, R> query(String name, Optional<String> value) {
+        return value.isPresent() ? query(name, value.get()) : this;
+    }
+
     /** Returns a request whose response the master may take minutes to prepare. */
     public ApiRequest<Q, R> takingMinutes() {
         return new ApiRequest<>(operation, url, body, true);

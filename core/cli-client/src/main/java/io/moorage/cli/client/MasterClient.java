@@ -58,6 +58,8 @@ public final class MasterClient {
     private volatile boolean releaseAccepted;
     private Optional<HttpClient> webSockets = Optional.empty();
 
+    private Optional<Relay> relay = Optional.empty();
+
     /** @param from what named the address, for the message when nothing answers there */
     public MasterClient(MasterAddress address, String from) {
         this(address, from, Optional.empty());
@@ -86,6 +88,14 @@ public final class MasterClient {
         if (address().secure()) {
             HostCertificates.install();
         }
+    }
+
+    /** Returns a client with which a master reads from its own port. */
+    public static MasterClient through(Relay relay, MasterAddress own) {
+        var client = new MasterClient(own, "the master's own port");
+        client.relay = Optional.of(relay);
+        client.releaseAccepted = true;
+        return client;
     }
 
     /** One that says in another way who it is. */
@@ -449,13 +459,16 @@ public final class MasterClient {
         }
     }
 
-    private static Answer answer(String request, HttpURLConnection connection) throws IOException {
-        var text = MasterTransport.text(connection);
+    private Answer answer(String request, HttpURLConnection connection) throws IOException {
+        var text = relay.isPresent() ? relay.get().text(connection) : MasterTransport.text(connection);
         return new Answer(request, connection.getResponseCode(), Json.read(text), text);
     }
 
     private HttpURLConnection open(String method, String path, int readMillisMax) {
         try {
+            if (relay.isPresent()) {
+                return relay.get().open(method, address().url() + path, readMillisMax);
+            }
             var connection = new MasterTransport(() -> authorities.flatMap(Authorities::sockets), false)
                     .open(method, address().url() + path, token(), readMillisMax);
             connection.setInstanceFollowRedirects(token.isEmpty());

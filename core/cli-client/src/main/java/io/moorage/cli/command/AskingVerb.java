@@ -24,6 +24,11 @@ public abstract class AskingVerb extends Verb {
         super(invocation);
     }
 
+    /** Has the effect of {@code --master}. */
+    public void useMaster(String address) {
+        master = Optional.of(address);
+    }
+
     public MasterClient master() {
         var client = found.orElseGet(() -> MasterSearch.find(master, invocation()));
         // Finding a TLS cluster's client costs a handshake.

@@ -80,6 +80,11 @@ public abstract class Verb implements Callable<Integer> {
         return result.code();
     }
 
+    /** Has the effect of {@code -o json}. */
+    public void useJson() {
+        output = Output.json;
+    }
+
     public Invocation invocation() {
         return invocation;
     }

@@ -10,6 +10,9 @@ import java.util.stream.IntStream;
 public final class Table {
     private static final String GAP = "   ";
 
+    /** A wider cell shifts the rest of its row. Otherwise one huge cell would multiply the size of the table. */
+    private static final int WIDTH_MAX = 200;
+
     private static final Pattern SPACES = Pattern.compile("\\s+");
     private static final Pattern NUMBER = Pattern.compile("-|[0-9]+(\\.[0-9]+)?");
 
@@ -48,7 +51,7 @@ public final class Table {
             var one = new StringBuilder();
             for (int column = 0; column < titles.size(); column++) {
                 String cell = line.get(column);
-                String padding = " ".repeat(widths[column] - cell.length());
+                String padding = " ".repeat(Math.max(0, widths[column] - cell.length()));
                 one.append(column == 0 ? "" : GAP).append(numeric.get(column) ? padding + cell : cell + padding);
             }
             text.append(one.toString().stripTrailing()).append('\n');
@@ -61,7 +64,7 @@ public final class Table {
         for (List<String> row : rows) {
             width = Math.max(width, row.get(column).length());
         }
-        return width;
+        return Math.min(width, WIDTH_MAX);
     }
 
     private boolean numeric(int column) {

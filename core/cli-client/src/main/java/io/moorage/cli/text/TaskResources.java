@@ -1,6 +1,8 @@
 package io.moorage.cli.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.workload.format.Units;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -29,6 +31,16 @@ public record TaskResources(Map<String, Double> amounts) {
         var amounts = new LinkedHashMap<String, Double>();
         json.forEachEntry((name, amount) -> amounts.put(name, amount.asDouble()));
         return new TaskResources(Collections.unmodifiableMap(amounts));
+    }
+
+    /** Adds the amounts as the parameters of an operation that explains placement. */
+    public <Q, R> ApiRequest<Q, R> addTo(ApiRequest<Q, R> request) {
+        var result = request;
+        for (var amount : amounts.entrySet()) {
+            var name = (BUILT_IN.contains(amount.getKey()) ? "" : "resource.") + MasterClient.query(amount.getKey());
+            result = amount.getValue() > 0 ? result.query(name, amount.getValue()) : result;
+        }
+        return result;
     }
 
     /** Returns a text such as {@code 1 cpus, 128 MB, 2 gpus}. */

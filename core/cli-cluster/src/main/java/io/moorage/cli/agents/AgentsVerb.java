@@ -80,7 +80,7 @@ public final class AgentsVerb extends AskingVerb {
                 : "";
     }
 
-    static String state(JsonNode agent) {
+    public static String state(JsonNode agent) {
         if (agent.has("drain")) {
             return agent.path("drain").path("state").asText().toLowerCase(Locale.ROOT);
         }

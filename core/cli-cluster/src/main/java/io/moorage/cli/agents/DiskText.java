@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Formats an agent's disk account. Each text is empty if the agent reports none. */
-record DiskText(JsonNode disk) {
+public record DiskText(JsonNode disk) {
     /** Returns the used part of the fullest file system, by bytes or inodes. */
     String percent() {
         return disk.path("fileSystems")
@@ -18,7 +18,7 @@ record DiskText(JsonNode disk) {
                 .orElse("");
     }
 
-    List<String> fileSystems() {
+    public List<String> fileSystems() {
         return disk.path("fileSystems")
                 .valueStream()
                 .map(one -> "%s: %s, %s of %s free, %d%% of inodes used"
@@ -31,14 +31,14 @@ record DiskText(JsonNode disk) {
                 .toList();
     }
 
-    String kinds() {
+    public String kinds() {
         return disk.path("usedBytes")
                 .propertyStream()
                 .map(kind -> kind.getKey() + " " + size(kind.getValue()))
                 .collect(Collectors.joining(", "));
     }
 
-    String cleanup() {
+    public String cleanup() {
         if (disk.isMissingNode()) {
             return "";
         }

@@ -8,13 +8,13 @@ import io.moorage.protocol.api.MeshApi;
 import java.util.List;
 
 /** The members of the mesh, for display. */
-record MeshText(List<JsonNode> members) {
-    static MeshText fetch(MasterClient master, String query) {
+public record MeshText(List<JsonNode> members) {
+    public static MeshText fetch(MasterClient master, String query) {
         return new MeshText(
                 Json.elements(master.get(MeshApi.GET_MESH.url() + query).json().path("members")));
     }
 
-    static boolean hasPlugin(JsonNode agent) {
+    public static boolean hasPlugin(JsonNode agent) {
         return agent.path("plugins")
                 .valueStream()
                 .anyMatch(plugin -> plugin.path("id").asText().equals("mesh"));
@@ -27,7 +27,7 @@ record MeshText(List<JsonNode> members) {
         return table;
     }
 
-    static String paths(JsonNode member) {
+    public static String paths(JsonNode member) {
         if (!member.has("implementation")) {
             return "unknown";
         }

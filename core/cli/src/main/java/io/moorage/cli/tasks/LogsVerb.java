@@ -89,6 +89,11 @@ public final class LogsVerb extends AskingVerb {
         super(invocation);
     }
 
+    public LogsVerb(Invocation invocation, String id) {
+        this(invocation);
+        this.id = id;
+    }
+
     /** Leaves task output unchanged in a pipe, and keeps its colors in a terminal. */
     @Override
     protected String printable(String text) {

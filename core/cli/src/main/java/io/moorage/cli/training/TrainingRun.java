@@ -1,6 +1,7 @@
 package io.moorage.cli.training;
 
 import io.moorage.cli.Moor;
+import io.moorage.cli.ShortPath;
 import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.Invocation;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
 public final class TrainingRun {
     private static final List<String> COMMANDS = List.of(
             "ps",
-            "ps -o json",
             "ps --tasks",
             "run FILE",
             "run NATIVE",
@@ -27,12 +27,16 @@ public final class TrainingRun {
             "batch run -- true",
             "batch run --workdir DIR -- true");
 
+    private static final List<String> SHORT_COMMANDS =
+            List.of("ps", "describe web", "explain web -o json", "logs web");
+
     private TrainingRun() {}
 
-    /** Takes the URLs of the stand-in. */
-    public static void main(String[] urls) throws IOException {
+    /** Takes the name of the cache, {@code client} or {@code short}, and the URLs of the stand-in. */
+    public static void main(String[] args) throws IOException {
         var invocation = Invocation.ofThisProcess();
-        var failed = run(invocation, List.of(urls));
+        boolean shortPath = args[0].equals("short");
+        var failed = run(invocation, shortPath, List.of(args).subList(1, args.length));
         if (!failed.isEmpty()) {
             throw new IllegalStateException("Commands failed: " + failed);
         }
@@ -40,11 +44,15 @@ public final class TrainingRun {
         // empty.
         System.setProperty(
                 "moorage.cache.client", invocation.home().resolve("web.yaml").toString());
-        Moor.main(new String[] {"ps"});
+        if (shortPath) {
+            ShortPath.main(new String[] {"ps"});
+        } else {
+            Moor.main(new String[] {"agents"});
+        }
     }
 
     /** Returns the commands that failed. */
-    static List<String> run(Invocation invocation, List<String> urls) throws IOException {
+    static List<String> run(Invocation invocation, boolean shortPath, List<String> urls) throws IOException {
         var file = Files.writeString(invocation.home().resolve("web.yaml"), "id: web\ncmd: sleep 60\ncpus: 0.2\n");
         var directory = Files.createDirectories(invocation.home().resolve("workdir"));
         Files.writeString(directory.resolve(".gitignore"), "*.log\n");
@@ -58,9 +66,9 @@ public final class TrainingRun {
             new CurrentMaster(address, invocation.home()).write(invocation);
             Credential.save(new MasterClient(address, "the training run"), "training", invocation);
             for (var command :
-                    Stream.concat(COMMANDS.stream(), Stream.of("ps -m " + url)).toList()) {
-                var words = Stream.of(command.split(" ")).map(word -> paths.getOrDefault(word, word));
-                if (Moor.run(invocation, words.toArray(String[]::new)) != 0) {
+                    Stream.concat((shortPath ? SHORT_COMMANDS : COMMANDS).stream(), Stream.of("ps -m " + url)).toList()) {
+                var words = Stream.of(command.split(" ")).map(word -> paths.getOrDefault(word, word)).toArray(String[]::new);
+                if ((shortPath ? ShortPath.run(invocation, words) : Moor.run(invocation, words)) != 0) {
                     failed.add(command);
                 }
             }

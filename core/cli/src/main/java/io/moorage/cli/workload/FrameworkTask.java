@@ -10,15 +10,14 @@ import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
-import io.moorage.protocol.json.RecordWriter;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** A task of any framework, as the master reports it. */
-record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask {
-    private static final int PAST_MAX = 20;
+public record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask {
+    public static final int PAST_MAX = 20;
 
     /** Mesos' terminal states, and the outcomes of batch tasks and cron runs. */
     private static final Pattern ENDED =
@@ -47,24 +46,6 @@ record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask
     @Override
     public Sandbox sandbox() {
         return new Sandbox(master, task.frameworkId(), id(), task.agentId());
-    }
-
-    @Override
-    public void describe(Verb verb) {
-        verb.say("%s: %s".formatted(id(), task.state()));
-        verb.say("  framework   " + task.framework());
-        verb.say("  agent       " + task.agentId());
-        var json = task.json();
-        new PastTasks(master)
-                .with("task", id()).with("running", true).latest(PAST_MAX).stream()
-                        .filter(run ->
-                                run.id().equals(id()) && run.frameworkId().equals(task.frameworkId()))
-                        .findFirst()
-                        .ifPresent(run -> {
-                            json.set("history", RecordWriter.write(run));
-                            RunText.details(run).forEach(verb::say);
-                        });
-        printErrors(verb, json);
     }
 
     @Override

@@ -1,20 +1,17 @@
 package io.moorage.cli.workload;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.command.Verb;
-import io.moorage.cli.explain.causes.PlacementPrinter;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Listing;
 import io.moorage.cli.workload.kind.SingleTask;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A task that its kind lists with its host and health. */
-record ListedTask(KindClient client, Task task) implements SingleTask {
+public record ListedTask(KindClient client, Task task) implements SingleTask {
 
     static List<ListedTask> all(List<KindClient> kinds, Consumer<FailedException> failed) {
         return kinds.stream()
@@ -32,7 +29,7 @@ record ListedTask(KindClient client, Task task) implements SingleTask {
                 .toList();
     }
 
-    String workload() {
+    public String workload() {
         return task.json().path("workload").asText();
     }
 
@@ -53,31 +50,6 @@ record ListedTask(KindClient client, Task task) implements SingleTask {
                 client.frameworkId(),
                 id(),
                 task.json().path("agentId").asText());
-    }
-
-    @Override
-    public void describe(Verb verb) {
-        verb.say("%s: %s%s".formatted(task.name(), task.state(), task.health().isEmpty() ? "" : ", " + task.health()));
-        verb.say("  id          " + id());
-        verb.say("  workload    " + client.reference(workload()));
-        verb.say("  host        " + task.host() + (task.ports().isEmpty() ? "" : ", port " + task.ports()));
-        verb.say("  started     " + verb.ago(task.json().path("startedAt")));
-        // An earlier release has this output only for all workloads.
-        var own = verb.json()
-                ? client.output("tasks", workload()).or(() -> client.output("tasks", ""))
-                : Optional.<ObjectNode>empty();
-        printErrors(
-                verb,
-                own.stream()
-                        .flatMap(output -> output.path("tasks").valueStream())
-                        .filter(one -> one.path("id").asText().equals(id()))
-                        .findFirst()
-                        .orElse(task.json()));
-    }
-
-    @Override
-    public void explain(Verb verb, PlacementPrinter printer) {
-        client.get(workload()).explain(verb, printer);
     }
 
     @Override

@@ -1,19 +1,16 @@
 package io.moorage.cli.workload;
 
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
-import io.moorage.protocol.json.RecordWriter;
 import java.util.List;
 import java.util.Optional;
 
 /** A workload that only the task history knows, because it was removed or belongs to an external framework. */
-record PastWorkload(String id, PastTasks history, List<TaskRun> latest) implements Workload {
+public record PastWorkload(String id, PastTasks history, List<TaskRun> latest) implements Workload {
     private static final int SHOWN_MAX = 10;
 
     static Optional<Workload> find(MasterClient master, String text) {
@@ -47,15 +44,6 @@ record PastWorkload(String id, PastTasks history, List<TaskRun> latest) implemen
     @Override
     public String label() {
         return kind() + ":" + id;
-    }
-
-    @Override
-    public void describe(Verb verb) {
-        var json = Json.object().put("id", id).put("kind", kind());
-        latest.forEach(run -> json.withArrayProperty("tasks").add(RecordWriter.write(run)));
-        verb.answer(json);
-        verb.say("%s: known from the task history. Its latest tasks:\n\n%s"
-                .formatted(label(), RunText.table(latest, verb.now())));
     }
 
     @Override

@@ -2,23 +2,22 @@ package io.moorage.cli.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.command.AskingVerb;
-import io.moorage.cli.explain.causes.Causes;
+import io.moorage.cli.command.ViewVerb;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Listing;
-import io.moorage.cli.workload.kind.WorkloadReport;
+import io.moorage.protocol.api.ViewApi;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,8 +26,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "ps", description = "List services, cron jobs, batch jobs and the workloads of plugins, or past tasks.")
-public final class PsVerb extends AskingVerb {
-    private static final int REASONS_MAX = 10;
+public final class PsVerb extends ViewVerb {
+    
 
     @Option(
             names = {"-t", "--tasks"},
@@ -69,77 +68,17 @@ public final class PsVerb extends AskingVerb {
                     "The ID selects one workload with its parts.",
                     "List its tasks with 'moor describe ID'.");
         }
-        var master = master();
-        if (history.id().isPresent()) {
-            withParts(master, history.id().get());
-        } else if (kind.isPresent()) {
-            var workloads = KindClient.named(master, kind.get()).list();
-            Listing.print(this, WorkloadReport.listings(workloads, now()), "No workloads of this kind exist.");
-        } else if (tasks) {
-            tasks(master);
-        } else {
-            all(master);
+        if (tasks) {
+            // A list of all tasks could exhaust a master's memory, so the client joins the kinds' lists.
+            tasks(master());
+            return ExitCode.OK;
         }
-        return ExitCode.OK;
+        var request = ApiRequest.of(ViewApi.VIEW_WORKLOADS).query("id", history.id()).query("kind", kind);
+        return show(request, "Cannot list the workloads.");
     }
 
-    private void withParts(MasterClient master, String id) {
-        var found = new WorkloadResolver(master).find(id);
-        if (!(found instanceof WorkloadReport owner)) {
-            throw FailedException.usage(
-                    "Cannot list '%s'.".formatted(id),
-                    "It is a task, not a workload.",
-                    "Use 'moor describe %s'.".formatted(id));
-        }
-        var rows = owner.client().list().stream()
-                .filter(row -> row.id().equals(owner.id()))
-                .toList();
-        var listings = new ArrayList<>(WorkloadReport.listings(rows, now()));
-        // The common table lists the children itself.
-        if (rows.stream().anyMatch(row -> row.json().has("columns"))) {
-            var parts = new Table("PART", "STATE", "READY", "MESSAGE");
-            owner.json()
-                    .path("children")
-                    .forEach(child -> parts.row(
-                            child.path("kind").asText() + ":" + child.path("id").asText(),
-                            child.path("state").asText().toLowerCase(Locale.ROOT),
-                            child.path("ready").asInt() + "/"
-                                    + child.path("desired").asInt(),
-                            child.path("message").asText()));
-            listings.add(new Listing("workloads", List.of(), parts));
-        }
-        Listing.print(this, listings, "It is not listed. Inspect it with 'moor describe %s'.".formatted(id));
-    }
-
-    private void all(MasterClient master) {
-        var failures = new ArrayList<FailedException>();
-        var outputs = new ArrayList<Listing>();
-        var reports = new ArrayList<WorkloadReport>();
-        for (var served : KindClient.all(master, failures::add)) {
-            try {
-                ownOutput(served, "ps")
-                        .ifPresentOrElse(
-                                own -> outputs.addAll(Listing.ofOutput(own)), () -> reports.addAll(served.list()));
-            } catch (FailedException failed) {
-                failures.add(failed);
-            }
-        }
-        var listings = new ArrayList<>(outputs);
-        listings.addAll(WorkloadReport.listings(reports, now()));
-        if (!failures.isEmpty()
-                && listings.stream().allMatch(listing -> listing.rows().isEmpty())) {
-            throw failures.getFirst();
-        }
-        failures.forEach(failed -> warn(failed.what() + " " + failed.why()));
-        Listing.print(this, listings, "Nothing is running. Start a service or batch job with 'moor run FILE'.");
-        var reasons = json() ? List.<String>of() : Causes.ofWorkloads(master, "", REASONS_MAX);
-        if (!reasons.isEmpty()) {
-            say("\nNot ready:\n  " + String.join("\n  ", reasons));
-        }
-    }
-
-    private Optional<ObjectNode> ownOutput(KindClient served, String command) {
-        return json() ? served.output(command, "") : Optional.empty();
+    private Optional<ObjectNode> ownTasks(KindClient served) {
+        return json() ? served.output("tasks", "") : Optional.empty();
     }
 
     private void tasks(MasterClient master) {
@@ -154,7 +93,7 @@ public final class PsVerb extends AskingVerb {
         var rows = listed.stream()
                 .map(ListedTask::client)
                 .distinct()
-                .flatMap(served -> ownOutput(served, "tasks")
+                .flatMap(served -> ownTasks(served)
                         .map(own -> own.path("tasks").valueStream())
                         .orElseGet(() -> listed.stream()
                                 .filter(one -> one.client().equals(served))

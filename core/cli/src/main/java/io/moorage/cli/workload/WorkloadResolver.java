@@ -44,7 +44,7 @@ public final class WorkloadResolver {
                 .orElseThrow(() -> unknown(text));
     }
 
-    Optional<Workload> findPast(String text) {
+    public Optional<Workload> findPast(String text) {
         return PastWorkload.find(master, text).or(() -> only(text, FrameworkTask.past(master, text)));
     }
 
@@ -145,7 +145,7 @@ public final class WorkloadResolver {
                 "Use a longer, unique ID, or KIND:ID.");
     }
 
-    FailedException unknown(String id) {
+    public FailedException unknown(String id) {
         int colon = id.indexOf(':');
         var served = Listing.orEmpty(() -> KindClient.all(master, loading -> {}), ignored -> {});
         if (served.stream().anyMatch(kind -> id.startsWith(kind.reference("")))) {

@@ -10,14 +10,16 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TrainingRunTest {
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void shouldCompleteEveryCommandAgainstTheStandInWithAndWithoutTls(@TempDir Path home) throws Exception {
+    void shouldCompleteEveryCommandAgainstTheStandInWithAndWithoutTls(boolean shortPath, @TempDir Path home) throws Exception {
         // given
         var errors = new ByteArrayOutputStream();
         var invocation = new Invocation(
@@ -30,7 +32,7 @@ class TrainingRunTest {
 
         try (var master = new StandInMaster(home)) {
             // when
-            var failed = TrainingRun.run(invocation, master.urls());
+            var failed = TrainingRun.run(invocation, shortPath, master.urls());
 
             // then
             assertThat(failed).as(errors.toString(StandardCharsets.UTF_8)).isEmpty();

@@ -161,7 +161,6 @@ class FormatVerbsTest {
                 "{'id': 'a', 'converted': false, 'definition': {'moorage': 1, 'source': 'x', 'size': 2}}");
 
         assertThat(master.moor("convert", "crew:a").output()).isEqualTo("moorage: 1\nsize: 2\n");
-        assertThat(master.moor("describe", "crew:a").output()).contains("Definition:\n  moorage: 1\n  source: x\n");
 
         master.answer("GET crew/a", 200, "{'id': 'a', 'definition': {'size': 2}}");
         assertThat(master.moor("convert", "crew:a").errors()).contains("does not support the format");

@@ -1,68 +1,81 @@
 package io.moorage.master.explain;
 
 import io.moorage.api.Resources;
-import io.moorage.api.Role;
 import io.moorage.engine.machines.RentedAgents;
-import io.moorage.master.server.Call;
+import io.moorage.engine.state.ClusterState;
 import io.moorage.workload.kind.ReportText;
 import io.moorage.workload.offer.RoleClaim;
 import java.math.BigDecimal;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares a task with all that each agent has, so that work that can never start does not have to be awaited. */
-final class AgentSizes {
-    private record Size(String agent, double cpus, double mem) {}
+/**
+ * Compares a task with what each agent has, so that work that can never start does not have to be awaited.
+ *
+ * @param shared the totals of the resources that belong to no agent
+ * @param has the words between an agent and its amount
+ */
+record AgentSizes(List<Size> agents, Resources shared, String has) {
+    private static final int NAMED_MAX = 5;
 
-    private AgentSizes() {}
+    record Size(String hostname, Resources usable) {}
 
-    /** Returns why no agent could run the task of the query, whatever else runs there. */
-    static Optional<String> shortfall(Call<?, ?> call) {
-        var state = call.published().state();
-        double cpus = amount(call, "cpus");
-        double mem = amount(call, "mem");
-        var claim = RoleClaim.accepting(call.query("role").map(Role::new), List.of());
-        var agents = state.decided().agents().values().stream()
-                .filter(agent -> !agent.gone())
-                .toList();
-        // The resources of an absent agent are not known.
-        if (RentedAgents.anyPool(state)
-                || agents.stream().anyMatch(agent -> state.live().agent(agent).isEmpty())) {
-            return Optional.empty();
+    /** Returns nothing if a larger agent may come. With {@code now}, only the free resources count. */
+    static Optional<AgentSizes> of(ClusterState state, RoleClaim claim, boolean now) {
+        var sizes = new ArrayList<Size>();
+        boolean unknown = RentedAgents.anyPool(state);
+        for (var agent : state.decided().agents().values()) {
+            var live = state.live().agent(agent);
+            unknown |= !agent.gone() && live.isEmpty();
+            live.filter(any -> !agent.gone())
+                    .map(known -> claim.usable(now ? known.unused() : known.info().resources()))
+                    .ifPresent(usable -> sizes.add(new Size(agent.hostname(), usable.flattened())));
         }
-        var names = new AgentNames(state);
-        var sizes = agents.stream()
-                .map(agent -> {
-                    Resources usable = claim.usable(state.live()
-                                    .agent(agent)
-                                    .orElseThrow()
-                                    .info()
-                                    .resources())
-                            .flattened();
-                    return new Size(names.label(agent), usable.units("cpus"), usable.units("mem"));
-                })
-                .toList();
-        if (sizes.stream().anyMatch(size -> size.cpus() >= cpus && size.mem() >= mem)) {
-            return Optional.empty();
-        }
-        return Optional.of(sizes.stream()
-                .max(Comparator.comparingDouble(Size::mem).thenComparingDouble(Size::cpus))
-                .map(largest -> "It needs %s, and the largest agent, %s, has %s."
-                        .formatted(words(cpus, mem), largest.agent(), words(largest.cpus(), largest.mem())))
-                .orElse("No agents are registered."));
+        return unknown && !now
+                ? Optional.empty()
+                : Optional.of(new AgentSizes(
+                        sizes, state.decided().clusterResources().total(), now ? "currently has only" : "has"));
     }
 
-    private static double amount(Call<?, ?> call, String name) {
-        var text = call.query(name).orElse("0");
-        if (!text.matches("[0-9]{1,12}(\\.[0-9]{1,20})?")) {
-            throw new IllegalArgumentException("'%s' must be a non-negative number.".formatted(name));
+    /** Returns why no agent could run one such task. */
+    Optional<String> shortfall(Resources wanted) {
+        if (agents.isEmpty()) {
+            return Optional.of("No agents are registered.");
         }
-        return Double.parseDouble(text);
+        var local = new ArrayList<String>();
+        for (var name : wanted.byName().keySet()) {
+            if (!shared.byName().containsKey(name)) {
+                local.add(name);
+            } else if (wanted.units(name) > shared.units(name)) {
+                return Optional.of("One instance needs %s, and the whole cluster has %s."
+                        .formatted(words(name, wanted), words(name, shared)));
+            }
+        }
+        var reasons = new ArrayList<String>();
+        for (var agent : agents) {
+            var missing = local.stream()
+                    .filter(name -> wanted.units(name) > agent.usable().units(name))
+                    .findFirst();
+            if (missing.isEmpty()) {
+                return Optional.empty();
+            }
+            if (reasons.size() < NAMED_MAX) {
+                reasons.add("needs %s, agent %s %s %s"
+                        .formatted(words(missing.get(), wanted), agent.hostname(), has, words(missing.get(), agent.usable())));
+            }
+        }
+        int more = agents.size() - NAMED_MAX;
+        return Optional.of("One instance " + String.join("; it ", reasons)
+                + (more > 0 ? "; and so on for %d more.".formatted(more) : "."));
     }
 
-    private static String words(double cpus, double mem) {
-        return "%s cpus and %s of memory"
-                .formatted(BigDecimal.valueOf(cpus).stripTrailingZeros().toPlainString(), ReportText.mebibytes(mem));
+    private static String words(String name, Resources resources) {
+        double amount = resources.units(name);
+        return switch (name) {
+            case Resources.MEM -> ReportText.mebibytes(amount) + " of memory";
+            case Resources.DISK -> ReportText.mebibytes(amount) + " of disk";
+            default -> BigDecimal.valueOf(amount).stripTrailingZeros().toPlainString() + " " + name;
+        };
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.master.explain;
 
+import io.moorage.workload.offer.RoleClaim;
+import io.moorage.master.server.Call;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -36,7 +38,16 @@ public record ExplainRoutes(MasterContext master) implements Feature {
     public void mount(Routes routes) {
         routes.add(ExplainApi.EXPLAIN_FRAMEWORK, this::framework);
         routes.handle(ExplainApi.EXPLAIN_ROLE, call -> ask(call.context(), new OfRole(call.role())));
-        routes.handle(ExplainApi.EXPLAIN_FIT, call -> call.respond(new ExplainApi.TaskFit(AgentSizes.shortfall(call))));
+        routes.read(ExplainApi.EXPLAIN_FIT, ExplainRoutes::fit);
+    }
+
+    private static ExplainApi.TaskFit fit(Call<?, ?> call) {
+        boolean now = call.query("now").equals(Optional.of("true"));
+        var claim = RoleClaim.accepting(
+                call.query("role").map(Role::new), call.context().queryParam("accepts"));
+        // What other teams use is not for the caller to see.
+        var state = now ? call.state() : call.published().state();
+        return new ExplainApi.TaskFit(AgentSizes.of(state, claim, now).flatMap(sizes -> sizes.shortfall(wanted(call.context()))));
     }
 
     private void framework(RoutingContext context) {

@@ -42,11 +42,18 @@ public final class ExplainApi {
     public static final Operation<Empty, TaskFit> EXPLAIN_FIT = Operation.get(
                     "/explain/fit", READ, "Explain why no agent is large enough for a task")
             .needs(DECISIONS)
-            .with(CPUS, MEM, Parameter.text("role", "`*` by default."))
+            .with(
+                    CPUS,
+                    MEM,
+                    DISK,
+                    GPUS,
+                    Parameter.text("role", "`*` by default."),
+                    Parameter.text("accepts", "A role whose resources the task may use. Can be repeated."),
+                    Parameter.flag("now", "Considers only what is free now."))
             .returns(TaskFit.class);
 
     public record TaskFit(
-            @Field("Absent if an agent is large enough once it is empty, or if a node pool may rent one.")
+            @Field("Absent if an agent is large enough or may be rented, and while the size of an agent is unknown.")
             Optional<String> cause) {}
 
     public record OfferExplanation(

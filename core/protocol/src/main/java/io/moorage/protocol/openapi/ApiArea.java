@@ -35,6 +35,7 @@ import io.moorage.protocol.api.StoreApi;
 import io.moorage.protocol.api.TaskApi;
 import io.moorage.protocol.api.TokenApi;
 import io.moorage.protocol.api.UsageApi;
+import io.moorage.protocol.api.ViewApi;
 import io.moorage.protocol.api.VolumeApi;
 import io.moorage.protocol.api.WebhookApi;
 import io.moorage.protocol.api.WorkloadApi;
@@ -75,6 +76,7 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
                     "Sandbox files, exec, measured usage and history",
                     List.of(TaskApi.class, HistoryApi.class, LogApi.class)),
             new ApiArea("explanations", "Why work is waiting", List.of(ExplainApi.class)),
+            new ApiArea("views", "The output of reading commands", List.of(ViewApi.class)),
             new ApiArea("plugins", "Plugins of the master and agents", List.of(PluginApi.class)),
             new ApiArea(
                     "security",

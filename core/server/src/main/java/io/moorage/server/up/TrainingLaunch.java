@@ -2,10 +2,12 @@ package io.moorage.server.up;
 
 import io.moorage.agent.keeper.KeeperProcess;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.protocol.api.ViewApi;
 import io.moorage.server.process.HostProcess;
 import io.moorage.workload.format.bundled.BundledFields;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -47,6 +49,9 @@ final class TrainingLaunch {
         if (master.put("/moorage/v1/workloads/service", service).ok()) {
             await(() -> master.get(APP).json().at("/app/tasksRunning").asInt() > 0);
             master.get("/v2/tasks");
+            for (var view : List.of(ViewApi.VIEW_WORKLOADS, ViewApi.VIEW_DESCRIPTION, ViewApi.VIEW_EXPLANATION)) {
+                master.get(view.url() + (view.equals(ViewApi.VIEW_WORKLOADS) ? "" : "?id=training"));
+            }
             master.delete(APP + "?force=true");
             await(() -> master.get("/v2/deployments").json().isEmpty());
         }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The master's explanation of a workload, with the most important cause first. */
@@ -24,37 +23,8 @@ public record Causes(List<JsonNode> all) {
                 .toList());
     }
 
-    /**
-     * Returns a line with the first cause for each of the workloads that are worst off.
-     *
-     * @param filter parameters of the workload list, each starting with {@code &}
-     */
-    public static List<String> ofWorkloads(MasterClient master, String filter, int workloadsMax) {
-        var listed = read(
-                        master,
-                        "/moorage/v1/lists/workloads?sort=status&status=crashing,stuck,unschedulable,unhealthy,waiting,deploying,starting"
-                                + filter)
-                .path("items")
-                .valueStream()
-                .filter(row -> !row.path("message").asText().isEmpty())
-                .toList();
-        // An owner's cause repeats that of its part.
-        var owners =
-                listed.stream().map(row -> row.at("/details/owner").asText()).collect(Collectors.toSet());
-        var rows = listed.stream()
-                .filter(row -> !owners.contains(
-                        row.path("kind").asText() + ":" + row.path("id").asText()))
-                .map(row -> row.path("id").asText() + ": " + row.path("message").asText())
-                .toList();
-        return rows.size() <= workloadsMax
-                ? rows
-                : Stream.concat(
-                                rows.stream().limit(workloadsMax),
-                                Stream.of("More workloads are not ready. Run 'moor explain ID' for each."))
-                        .toList();
-    }
-
-    private static JsonNode read(MasterClient master, String path) {
+    /** Returns an empty object if the request fails. */
+    public static JsonNode read(MasterClient master, String path) {
         try {
             var response = master.get(path);
             return response.ok() ? response.json() : Json.object();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
-import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
@@ -47,14 +46,7 @@ public final class BatchRun implements Submission {
      * @param job a response of batch's routes, which has the definition in the older syntax
      */
     public static Optional<String> neverFits(MasterClient master, JsonNode job) {
-        try {
-            return neverFits(Cluster.read(master), job.path("definition"));
-        } catch (FailedException e) {
-            if (e.exitCode() != ExitCode.UNREACHABLE) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return neverFits(new Cluster(master), job.path("definition"));
     }
 
     private static Optional<String> neverFits(Cluster cluster, JsonNode definition) {
@@ -91,7 +83,7 @@ public final class BatchRun implements Submission {
     @Override
     public JsonNode preview() {
         validate();
-        never = neverFits(Cluster.read(master), job.path("definition"));
+        never = neverFits(new Cluster(master), job.path("definition"));
         var json = Json.object()
                 .put("id", id())
                 .put("tasks", job.path("tasks").asInt())

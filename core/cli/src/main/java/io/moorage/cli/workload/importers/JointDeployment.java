@@ -88,7 +88,7 @@ public final class JointDeployment {
 
     private void submitOnce() {
         if (steps.isEmpty()) {
-            var cluster = Cluster.read(master);
+            var cluster = new Cluster(master);
             check(master.post(path(false), Optional.of(body())));
             steps.putAll(runs.stream().collect(Collectors.groupingBy(run -> run.submittedJointly(cluster))));
         }

@@ -42,14 +42,14 @@ final class ServiceKindRun implements AppSubmission {
 
     @Override
     public JsonNode preview() {
-        warnIfTooLarge(Cluster.read(master));
+        warnIfTooLarge(new Cluster(master));
         return kindRun.preview();
     }
 
     @Override
     public void submit() {
         kindRun.submit();
-        warnIfTooLarge(Cluster.read(master));
+        warnIfTooLarge(new Cluster(master));
     }
 
     @Override

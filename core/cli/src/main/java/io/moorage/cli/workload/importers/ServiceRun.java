@@ -67,7 +67,7 @@ final class ServiceRun implements AppSubmission {
         var diff = plan.map(known -> FieldDiff.ofDryRun(known, definition.json()))
                 .orElseGet(() ->
                         FieldDiff.between(current.map(MarathonApp::json).orElse(Json.object()), definition.json()));
-        var cluster = Cluster.read(master);
+        var cluster = new Cluster(master);
         var wanted = merged();
         never = cluster.neverFits(wanted);
         var notNow = never.or(() -> cluster.doesNotFitNow(wanted));
@@ -102,7 +102,7 @@ final class ServiceRun implements AppSubmission {
 
     @Override
     public void submit() {
-        never = Cluster.read(master).neverFits(merged());
+        never = new Cluster(master).neverFits(merged());
         if (current.isEmpty()) {
             var created = sent ? MarathonApp.find(master, id) : Optional.<MarathonApp>empty();
             sent = true;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The DNS names of one workload, and its conflicts with others. */
-final class DnsNames {
+public final class DnsNames {
     private static final int WARNINGS_MAX = 5;
 
     private final String id;
@@ -19,7 +19,7 @@ final class DnsNames {
     private final ServiceNames names;
 
     /** Reads the field {@code dns} of a kind's response. A workload that does not exist yet will be the newest. */
-    DnsNames(JsonNode similar) {
+    public DnsNames(JsonNode similar) {
         id = similar.path("id").asText();
         var createdAt = new TreeMap<>(Map.of(id, Long.MAX_VALUE));
         similar.path("createdAt").forEachEntry((app, millis) -> createdAt.put(app, millis.asLong()));
@@ -28,18 +28,18 @@ final class DnsNames {
     }
 
     /** Returns the warnings in a kind's response, followed by those on DNS names. */
-    static List<String> warningsIn(JsonNode response) {
+    public static List<String> warningsIn(JsonNode response) {
         var all = new ArrayList<>(Json.texts(response.path("warnings")));
         response.optional("dns").ifPresent(dns -> all.addAll(new DnsNames(dns).warnings()));
         return all;
     }
 
-    Optional<String> name() {
+    public Optional<String> name() {
         return name(id).map(DnsNames::absolute);
     }
 
     /** Returns the SRV name if it had to be shortened, so that a user could not derive it. */
-    Optional<String> shortenedSrvName() {
+    public Optional<String> shortenedSrvName() {
         return name(id).filter(name -> !DnsLabels.underscored(name).equals("_" + name))
                 .map(DnsLabels::underscored)
                 .filter(srv -> names.owns(id, srv))

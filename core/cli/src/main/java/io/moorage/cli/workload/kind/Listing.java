@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** A table of workloads, with the field that holds its rows in the JSON output. */
 public record Listing(String field, List<JsonNode> rows, Table table) {
-    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z");
 
     /** Prints the listings that have rows, or else the given line. */
     public static void print(Verb verb, List<Listing> listings, String ifEmpty) {
@@ -31,12 +29,6 @@ public record Listing(String field, List<JsonNode> rows, Table table) {
         verb.say(tables);
     }
 
-    /** Returns the lists in a kind's own JSON output. */
-    public static List<Listing> ofOutput(JsonNode output) {
-        return output.propertyStream()
-                .map(field -> new Listing(field.getKey(), Json.elements(field.getValue()), new Table()))
-                .toList();
-    }
 
     public static <T> List<T> orEmpty(Supplier<List<T>> request, Consumer<FailedException> failed) {
         try {
@@ -48,15 +40,10 @@ public record Listing(String field, List<JsonNode> rows, Table table) {
     }
 
     /** Shows a cell that is a past time as "5 min ago". A planned time stays exact. */
-    static String cell(String text, Instant now) {
+    public static String cell(String text, Instant now) {
         return Words.instant(text)
                 .filter(at -> at.isBefore(now.plusSeconds(1)))
                 .map(at -> Words.relative(at, now))
                 .orElse(text);
-    }
-
-    /** Shows each time in a text that a kind has reported as "5 min ago". */
-    static String withRelativeTimes(String text, Instant now) {
-        return TIME.matcher(text).replaceAll(time -> Words.relative(time.group(), now));
     }
 }

@@ -45,7 +45,7 @@ public final class NativeRun implements Submission {
         /** Returns why a task is too large for every agent. */
         public Optional<String> neverFits() {
             return changed
-                    ? Cluster.readIfAvailable(kind.master()).flatMap(cluster -> cluster.neverFitsNative(complete))
+                    ? new Cluster(kind.master()).neverFitsNative(complete)
                     : Optional.empty();
         }
     }

@@ -287,7 +287,7 @@ public final class PartResults {
                 ? shown
                 : NativeRun.complete(part.definition())
                         .put("role", plan.path("role").asText("*"));
-        cluster = cluster.or(() -> Cluster.readIfAvailable(verb.master()));
+        cluster = cluster.or(() -> Optional.of(new Cluster(verb.master())));
         return cluster.flatMap(known -> known.neverFitsNative(after));
     }
 

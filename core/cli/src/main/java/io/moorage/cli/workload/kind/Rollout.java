@@ -19,7 +19,7 @@ public record Rollout(JsonNode json) {
     }
 
     /** Returns the recent exits, the latest first. */
-    List<JsonNode> exits() {
+    public List<JsonNode> exits() {
         return Json.elements(json.path("exits"));
     }
 
@@ -28,7 +28,7 @@ public record Rollout(JsonNode json) {
     }
 
     /** Returns the scheduler's reasons, without those on exits and checks if the causes, which may be newer, report them. */
-    List<String> reasonsBeside(Causes causes) {
+    public List<String> reasonsBeside(Causes causes) {
         var reported = new ArrayList<>(failingChecks());
         exits().forEach(exit -> reported.add(exit.path("reason").asText()));
         return Json.texts(json.path("reasons")).stream()

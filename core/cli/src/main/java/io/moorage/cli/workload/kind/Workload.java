@@ -2,7 +2,6 @@ package io.moorage.cli.workload.kind;
 
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.command.Verb;
-import io.moorage.cli.explain.causes.PlacementPrinter;
 import io.moorage.cli.tasks.client.Sandbox;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ public interface Workload {
     /** Returns the type and ID, for a list of ambiguous matches. */
     String label();
 
-    void describe(Verb verb);
+    
 
     /** Returns the sandboxes whose output {@code moor logs} prints. */
     List<Sandbox> sandboxes();
@@ -62,9 +61,7 @@ public interface Workload {
     /** Returns the tasks in which {@code moor exec} can run. */
     List<Sandbox> running();
 
-    default void explain(Verb verb, PlacementPrinter printer) {
-        throw unsupported("explain");
-    }
+    
 
     /** Kills its tasks, or returns false to leave that to the kind's action. */
     default boolean kill(Verb verb) {

@@ -6,20 +6,13 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.Causes;
-import io.moorage.cli.explain.causes.PlacementPrinter;
-import io.moorage.cli.explain.causes.SecretWaits;
-import io.moorage.cli.explain.causes.WaitingWork;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
-import io.moorage.cli.text.Words;
-import io.moorage.cli.traffic.RequestFigures;
 import io.moorage.cli.volumes.VolumeCommands;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,42 +38,6 @@ public final class WorkloadReport implements Workload {
         this.qualified = qualified;
         this.client = client;
         this.json = json;
-    }
-
-    /** Returns a table for each kind that has columns, and then one for the others. */
-    public static List<Listing> listings(List<WorkloadReport> workloads, Instant now) {
-        var listings = new ArrayList<Listing>();
-        workloads.stream()
-                .filter(one -> one.json.has("columns"))
-                .collect(Collectors.groupingBy(WorkloadReport::kind, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .forEach(ofKind -> listings.add(new Listing(
-                        "workloads", ofKind.stream().map(WorkloadReport::json).toList(), columns(ofKind, now))));
-        listings.add(listing(
-                workloads.stream().filter(one -> !one.json.has("columns")).toList()));
-        return listings;
-    }
-
-    private static Listing listing(List<WorkloadReport> workloads) {
-        var table = new Table("WORKLOAD", "KIND", "STATE", "READY", "ROLE");
-        for (var one : workloads) {
-            table.row(
-                    one.id(),
-                    one.kind(),
-                    one.shownState(),
-                    one.counts(),
-                    one.json.path("role").asText());
-            for (var child : one.list("children")) {
-                table.row(
-                        "  " + child.path("id").asText(),
-                        child.path("kind").asText(),
-                        stateOf(child),
-                        readyOf(child),
-                        "");
-            }
-        }
-        return new Listing(
-                "workloads", workloads.stream().map(WorkloadReport::json).toList(), table);
     }
 
     /** Returns the table of workloads that have the same columns. */
@@ -153,6 +110,10 @@ public final class WorkloadReport implements Workload {
         return new WorkloadReport(client, json, true);
     }
 
+    public boolean isQualified() {
+        return qualified;
+    }
+
     public Optional<Rollout> rollout() {
         return json.optional("rollout").map(Rollout::new);
     }
@@ -180,32 +141,11 @@ public final class WorkloadReport implements Workload {
     }
 
     /** Returns the tasks whose kind reports their host and health. */
-    List<Task> placedTasks() {
+    public List<Task> placedTasks() {
         return list("tasks").stream()
                 .filter(task -> task.has("host"))
                 .map(Task::new)
                 .toList();
-    }
-
-    @Override
-    public void describe(Verb verb) {
-        var detailed = client.findWithDetails(id()).orElse(this);
-        var causes = Causes.of(client.master(), kind(), id());
-        var stderr = detailed.lastExit().map(Sandbox::errorLines).orElse(List.of());
-        var traffic = RequestFigures.of(client.master(), kind(), id());
-        DnsNames.warningsIn(detailed.json).forEach(verb::warn);
-        if (verb.json()) {
-            var output = (ObjectNode) detailed.json;
-            client.output("describe", id())
-                    .ifPresent(own -> own.forEachEntry(qualified ? output::putIfAbsent : output::set));
-            if (replacesTasks()) {
-                stderr.forEach(output.putArray("lastErrorLines")::add);
-            }
-            traffic.ifPresent(figures -> output.set("traffic", figures.json()));
-            verb.answer(causes.addTo(output));
-        } else {
-            new Description(verb, detailed).print(causes, stderr, traffic);
-        }
     }
 
     @Override
@@ -280,7 +220,7 @@ public final class WorkloadReport implements Workload {
                                 "Run 'moor explain %s' to see why it is waiting.".formatted(name()))));
     }
 
-    private Optional<Sandbox> lastExit() {
+    public Optional<Sandbox> lastExit() {
         return json.at("/rollout/exits").valueStream().findFirst().map(this::sandbox);
     }
 
@@ -308,60 +248,6 @@ public final class WorkloadReport implements Workload {
             return latestRun().running();
         }
         return (json.has("moreTasks") ? client.withAllTasks(id()) : this).sandboxes("TASK_RUNNING");
-    }
-
-    @Override
-    public void explain(Verb verb, PlacementPrinter printer) {
-        var output = (ObjectNode) (qualified ? json : output(verb, "explain"));
-        verb.say(name() + ": " + (json.has("summary") ? headline() : summary()));
-        var causes = printer.causes(kind(), id(), output);
-        rollout()
-                .ifPresentOrElse(
-                        known -> explain(printer, known.reasonsBeside(causes), output), () -> explain(printer));
-        verb.answer(output);
-    }
-
-    /** The reasons include those of the waiting work. */
-    private void explain(PlacementPrinter printer, List<String> reasons, ObjectNode output) {
-        printer.sentences(reasons);
-        for (var work : waitingWork()) {
-            printer.secrets(new SecretWaits(client.master()).of(work), output);
-            if (work.waiting() > 0) {
-                var task = json.<ObjectNode>deepCopy().withObjectProperty("definition");
-                Cluster.read(client.master())
-                        .neverFits(task.set("role", json.get("role")))
-                        .ifPresent(never -> {
-                            output.put("neverFits", never);
-                            printer.sentences(List.of("Cannot be placed in the current cluster: " + never));
-                        });
-                output.set("work", work.json());
-                printer.offers(work, output);
-            }
-        }
-    }
-
-    private List<WaitingWork> waitingWork() {
-        return list("waiting").stream()
-                .map(report -> new WaitingWork(
-                        client.plugin(),
-                        ((ObjectNode) report)
-                                .put("frameworkId", report.path("frameworkId").asText(client.frameworkId()))))
-                .toList();
-    }
-
-    private void explain(PlacementPrinter printer) {
-        boolean repeated = list("waiting").stream()
-                .anyMatch(
-                        report -> message().startsWith(report.at("/sentences/0").asText("\n")));
-        printer.sentences(repeated || message().isEmpty() ? List.of() : List.of(message()));
-        for (var work : waitingWork()) {
-            if (work.waiting() == 0 && json.has("children")) {
-                continue;
-            }
-            printer.sentences(List.of(
-                    "%s: %s waiting".formatted(work.json().path("id").asText(), Words.count(work.waiting(), "task"))));
-            printer.placement(work, (ObjectNode) work.json());
-        }
     }
 
     @Override
@@ -415,7 +301,7 @@ public final class WorkloadReport implements Workload {
         return json.path("state").asText().toLowerCase(Locale.ROOT);
     }
 
-    private String shownState() {
+    public String shownState() {
         if (json.has("phase")) {
             return json.get("phase").asText();
         }
@@ -426,7 +312,7 @@ public final class WorkloadReport implements Workload {
     }
 
     /** Returns the state and the kind's own summary. */
-    String headline() {
+    public String headline() {
         return shownState() + ", " + counts();
     }
 
@@ -436,14 +322,14 @@ public final class WorkloadReport implements Workload {
     }
 
     /** Returns the summary and the causes, or the message if there are none. */
-    String progress(Causes causes) {
+    public String progress(Causes causes) {
         // A status is a later reading of the message, which the message could contradict.
         var sentences = causes.hasStatus() ? List.<String>of() : List.of(message());
         return causes.all().isEmpty() ? progress() : summary() + ": " + String.join(" ", causes.before(sentences));
     }
 
     /** Returns a line on who can connect, and one for each endpoint and hint. */
-    List<String> usage() {
+    public List<String> usage() {
         var ports = Stream.ofNullable(json.get("protected"))
                 .map(value -> value.asBoolean()
                         ? "  ports: protected; connect with 'moor exec' or 'moor port-forward'"
@@ -454,15 +340,15 @@ public final class WorkloadReport implements Workload {
     }
 
     /** Returns the state and counts, such as {@code starting (head 1/1, worker 0/2)}. */
-    private String summary() {
+    public String summary() {
         return shownState() + (counts().isEmpty() ? "" : " (" + counts() + ")");
     }
 
-    private String message() {
+    public String message() {
         return json.path("message").asText();
     }
 
-    String counts() {
+    public String counts() {
         if (json.has("summary")) {
             return json.get("summary").asText();
         }
@@ -475,11 +361,11 @@ public final class WorkloadReport implements Workload {
                 .collect(Collectors.joining(", "));
     }
 
-    static String stateOf(JsonNode child) {
+    public static String stateOf(JsonNode child) {
         return child.path("state").asText().toLowerCase(Locale.ROOT);
     }
 
-    static String readyOf(JsonNode child) {
+    public static String readyOf(JsonNode child) {
         return child.path("ready").asInt() + "/" + child.path("desired").asInt();
     }
 
@@ -489,7 +375,7 @@ public final class WorkloadReport implements Workload {
                         "  " + item.path(key).asText() + ": " + item.path(value).asText());
     }
 
-    Sandbox sandbox(JsonNode task) {
+    public Sandbox sandbox(JsonNode task) {
         return new Sandbox(
                 client.master(),
                 task.path("frameworkId").asText(client.frameworkId()),

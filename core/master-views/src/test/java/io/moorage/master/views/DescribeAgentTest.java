@@ -1,7 +1,9 @@
-package io.moorage.cli;
+package io.moorage.master.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.FakeMaster;
+import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -20,7 +22,7 @@ class DescribeAgentTest {
 
     @BeforeEach
     void start() throws IOException {
-        master = new FakeMaster();
+        master = FakeViews.master();
         terminal = Terminal.at(master, home);
         master.answer("GET /moorage/v1/agents", 200, """
                 {"agents":[{"id":"c-A1","hostname":"host1"},{"id":"c-A2","hostname":"web"},

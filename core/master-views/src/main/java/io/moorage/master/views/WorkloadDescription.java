@@ -1,16 +1,23 @@
-package io.moorage.cli.workload.kind;
+package io.moorage.master.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.Causes;
+import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.TaskResources;
+import io.moorage.cli.text.Words;
 import io.moorage.cli.traffic.RequestFigures;
+import io.moorage.cli.workload.kind.DnsNames;
+import io.moorage.cli.workload.kind.Listing;
+import io.moorage.cli.workload.kind.Revocability;
+import io.moorage.cli.workload.kind.WorkloadReport;
 import io.moorage.protocol.api.AcmeApi;
 import io.moorage.protocol.api.CertificateApi;
 import java.util.List;
@@ -18,11 +25,33 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
-/** The text of {@code moor describe} for a report with details. */
-record Description(Verb verb, WorkloadReport report) {
+/** The description of a workload whose plugin reports it. */
+record WorkloadDescription(Verb verb, WorkloadReport report) {
     private static final int EXITS_SHOWN_MAX = 5;
+    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z");
 
-    void print(Causes causes, List<String> stderr, Optional<RequestFigures> traffic) {
+    static void print(Verb verb, WorkloadReport found) {
+        var client = found.client();
+        var detailed = client.findWithDetails(found.id()).orElse(found);
+        var causes = Causes.of(client.master(), found.kind(), found.id());
+        var stderr = detailed.lastExit().map(Sandbox::errorLines).orElse(List.of());
+        var traffic = RequestFigures.of(client.master(), found.kind(), found.id());
+        DnsNames.warningsIn(detailed.json()).forEach(verb::warn);
+        if (verb.json()) {
+            var output = (ObjectNode) detailed.json();
+            client.output("describe", found.id())
+                    .ifPresent(own -> own.forEachEntry(found.isQualified() ? output::putIfAbsent : output::set));
+            if (found.replacesTasks()) {
+                stderr.forEach(output.putArray("lastErrorLines")::add);
+            }
+            traffic.ifPresent(figures -> output.set("traffic", figures.json()));
+            verb.answer(causes.addTo(output));
+        } else {
+            new WorkloadDescription(verb, detailed).print(causes, stderr, traffic);
+        }
+    }
+
+    private void print(Causes causes, List<String> stderr, Optional<RequestFigures> traffic) {
         var json = report.json();
         var rollout = report.rollout();
         var headline = json.has("summary") ? report.headline() : report.progress(causes);
@@ -61,7 +90,7 @@ record Description(Verb verb, WorkloadReport report) {
         for (var detail : json.path("details")) {
             var label = detail.path("label").asText();
             var text = detail.path("text").asText();
-            field(label, label.matches("command|failed") ? text : Listing.withRelativeTimes(text, verb.now()));
+            field(label, label.matches("command|failed") ? text : withRelativeTimes(text));
         }
         if (json.has("dns") && !json.path("details").findValuesAsText("label").contains("DNS name")) {
             var names = new DnsNames(json.get("dns"));
@@ -197,5 +226,9 @@ record Description(Verb verb, WorkloadReport report) {
 
     private MasterClient master() {
         return report.client().master();
+    }
+
+    private String withRelativeTimes(String text) {
+        return TIME.matcher(text).replaceAll(time -> Words.relative(time.group(), verb.now()));
     }
 }

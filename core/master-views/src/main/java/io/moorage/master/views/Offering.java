@@ -1,4 +1,4 @@
-package io.moorage.cli.explain.causes;
+package io.moorage.master.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Asks the master why a framework or a role is not offered more. */
-public record Offering(MasterClient master) {
+record Offering(MasterClient master) {
     /** Frameworks of that id or name. */
-    public List<String> frameworks(String idOrName) {
+    List<String> frameworks(String idOrName) {
         Answer state = master.get("/moorage/v1/state?partial=true&omitTasks=true")
                 .orFail("Cannot read the cluster state.", "Run 'moor doctor' to diagnose the problem.");
         return Json.elements(state.json().path("frameworks")).stream()
@@ -29,7 +29,7 @@ public record Offering(MasterClient master) {
      *
      * @param plugin only this one
      */
-    public List<WaitingWork> work(String id, Optional<String> plugin) {
+    List<WaitingWork> work(String id, Optional<String> plugin) {
         var known = master.get("/moorage/v1/plugins")
                 .orFail("Cannot list the plugins.", "Run 'moor doctor' to diagnose the problem.")
                 .json();
@@ -46,17 +46,17 @@ public record Offering(MasterClient master) {
     }
 
     /** Absent if no framework is in that role. */
-    public Optional<OfferExplanation> role(String role, Optional<String> agent) {
+    Optional<OfferExplanation> role(String role, Optional<String> agent) {
         return explain(ApiRequest.of(ExplainApi.EXPLAIN_ROLE, role), agent, Json.object());
     }
 
     /** In all of its roles; absent if there is no such framework. */
-    public Optional<OfferExplanation> framework(String id, Optional<String> agent) {
+    Optional<OfferExplanation> framework(String id, Optional<String> agent) {
         return explain(ApiRequest.of(ExplainApi.EXPLAIN_FRAMEWORK, id), agent, Json.object());
     }
 
     /** What the master says of one task of it; absent if it does not know the framework yet. */
-    public Optional<OfferExplanation> work(WaitingWork work, Optional<String> agent) {
+    Optional<OfferExplanation> work(WaitingWork work, Optional<String> agent) {
         return work.frameworkId()
                 .map(id -> ApiRequest.of(ExplainApi.EXPLAIN_FRAMEWORK, id).query("role", work.role()))
                 .map(request ->
@@ -66,12 +66,7 @@ public record Offering(MasterClient master) {
 
     private Optional<OfferExplanation> explain(
             ApiRequest<?, ExplainApi.OfferExplanation> subject, Optional<String> agent, JsonNode wants) {
-        var request = agent.isPresent() ? subject.query("agent", agent.get()) : subject;
-        for (var wanted : wants.properties()) {
-            var prefix = TaskResources.BUILT_IN.contains(wanted.getKey()) ? "" : "resource.";
-            double amount = wanted.getValue().asDouble();
-            request = amount > 0 ? request.query(prefix + MasterClient.query(wanted.getKey()), amount) : request;
-        }
+        var request = TaskResources.ofAmounts(wants).addTo(subject.query("agent", agent));
         var answer = master.send(request);
         return answer.ok() && answer.json().has("claimants")
                 ? Optional.of(new OfferExplanation(request.read(answer), answer.json()))

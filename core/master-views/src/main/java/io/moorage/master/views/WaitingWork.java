@@ -1,4 +1,4 @@
-package io.moorage.cli.explain.causes;
+package io.moorage.master.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
@@ -10,29 +10,29 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** What waits under one id in one plugin, and which of its deciders said no. */
-public record WaitingWork(String plugin, JsonNode json) {
+record WaitingWork(String plugin, JsonNode json) {
     /** The start of the line about the agent that came closest to matching. */
-    public static final String CLOSEST = "closest match: ";
+    static final String CLOSEST = "closest match: ";
 
-    public int waiting() {
+    int waiting() {
         return json.path("waiting").asInt();
     }
 
-    public boolean revocable() {
+    boolean revocable() {
         return json.path("revocable").asBoolean();
     }
 
-    public JsonNode wants() {
+    JsonNode wants() {
         return json.path("wants");
     }
 
     /** In which it waits for offers. */
-    public String role() {
+    String role() {
         return json.path("role").asText("*");
     }
 
     /** Why the master cannot say what of its offers would do; empty if it can. */
-    public String restriction() {
+    String restriction() {
         return switch (json.path("takes").asText()) {
             case "reserved" ->
                 "accepts only ports and resources reserved for role '%s' (acceptedResourceRoles); reserve more with 'moor reserve'"
@@ -42,18 +42,18 @@ public record WaitingWork(String plugin, JsonNode json) {
         };
     }
 
-    public Optional<String> frameworkId() {
+    Optional<String> frameworkId() {
         return Optional.of(json.path("frameworkId").asText("")).filter(id -> !id.isEmpty());
     }
 
-    public List<String> sentences() {
+    List<String> sentences() {
         return Json.elements(json.path("sentences")).stream()
                 .map(JsonNode::asText)
                 .toList();
     }
 
     /** What came of the offers that it was held against. */
-    public List<String> deciders() {
+    List<String> deciders() {
         var lines = new ArrayList<String>();
         if (waiting() == 0) {
             return lines;

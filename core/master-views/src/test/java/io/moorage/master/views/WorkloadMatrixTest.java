@@ -1,7 +1,9 @@
-package io.moorage.cli;
+package io.moorage.master.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.FakeMaster;
+import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +55,7 @@ class WorkloadMatrixTest {
 
     @BeforeAll
     static void start() throws IOException {
-        master = new FakeMaster();
+        master = FakeViews.master();
         master.answer(
                 "GET " + KINDS,
                 200,
@@ -161,7 +163,7 @@ class WorkloadMatrixTest {
 
     @Test
     void shouldNotAbbreviateAPrefixedId() throws IOException {
-        try (var other = new FakeMaster()) {
+        try (var other = FakeViews.master()) {
             other.answerNow(FakeMaster.SERVICES + "/web", 404, "{}");
 
             assertThat(Terminal.at(other, home).run("rm", "service:/web").errors())

@@ -1,7 +1,9 @@
-package io.moorage.cli;
+package io.moorage.master.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.FakeMaster;
+import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -20,7 +22,7 @@ class ReadingVerbsTest {
 
     @BeforeEach
     void start() throws IOException {
-        master = new FakeMaster();
+        master = FakeViews.master();
         terminal = Terminal.at(master, home);
     }
 
@@ -214,6 +216,7 @@ class ReadingVerbsTest {
     @Test
     void shouldExplainWhatCanNeverBePlacedWithAmounts() throws IOException {
         // given
+        master.answer("GET /moorage/v1/explain/fit", 200, "{\"cause\": \"It needs 64 cpus.\"}");
 
         // when
         var result = terminal.run("explain", "/test/web");
@@ -223,9 +226,7 @@ class ReadingVerbsTest {
         assertThat(result.output())
                 .contains("Agent 'harbour' has 8.0 cpus free, 64.0 are needed.")
                 .contains(
-                        "Cannot be placed in the current cluster",
-                        "needs 64 cpus, agent harbour has 8 cpus",
-                        "quay has 2 cpus");
+                        "Cannot be placed in the current cluster: It needs 64 cpus.");
         assertThat(json.path("work").path("waiting").asInt()).isEqualTo(1);
         assertThat(json.path("neverFits").asText()).contains("64 cpus");
     }

@@ -1,4 +1,4 @@
-package io.moorage.cli.explain.causes;
+package io.moorage.master.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** The messages of tasks that are placed, but wait for secrets. */
-public record SecretWaits(MasterClient master) {
-    public List<String> of(WaitingWork work) {
+record SecretWaits(MasterClient master) {
+    List<String> of(WaitingWork work) {
         var names = Json.elements(work.json().path("secrets"));
         return names.isEmpty()
                 ? List.of()
@@ -19,11 +19,11 @@ public record SecretWaits(MasterClient master) {
                                 .equals(work.frameworkId().orElse("")));
     }
 
-    public List<String> ofFramework(String id) {
+    List<String> ofFramework(String id) {
         return messages(wait -> wait.path("frameworkId").asText().equals(id));
     }
 
-    public List<String> ofRole(String role) {
+    List<String> ofRole(String role) {
         return messages(wait -> wait.path("role").asText().equals(role));
     }
 

@@ -1,4 +1,4 @@
-package io.moorage.cli.explain.causes;
+package io.moorage.master.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.text.Words;
@@ -14,16 +14,16 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** Describes why a framework is not offered more. {@code json} is the response as the master sent it. */
-public record OfferExplanation(ExplainApi.OfferExplanation response, JsonNode json) {
+record OfferExplanation(ExplainApi.OfferExplanation response, JsonNode json) {
     private static final int LATELY_SHOWN_MAX = 5;
 
     /** Returns a paragraph for each framework and role. */
-    public List<String> lines() {
+    List<String> lines() {
         return lines(true, demand -> true);
     }
 
     /** Like {@link #lines}, with one agent per rule, only the selected demands, and without shares and recent decisions. */
-    public List<String> summary(Predicate<WaitingDemand> selected) {
+    List<String> summary(Predicate<WaitingDemand> selected) {
         return lines(false, selected);
     }
 

@@ -1,7 +1,8 @@
-package io.moorage.cli.explain.causes;
+package io.moorage.master.views;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.command.Verb;
+import io.moorage.cli.explain.causes.Causes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.Optional;
  * Prints the parts of {@code moor explain} that all kinds share. Unless details are requested, the text fits on one screen.
  * The JSON output always has every part.
  */
-public final class PlacementPrinter {
+final class PlacementPrinter {
     /** Leaves room for the heading, the last line and the prompt on a screen of 24 rows. */
     private static final int ROWS_MAX = 20;
 
@@ -27,7 +28,7 @@ public final class PlacementPrinter {
     private boolean omitted;
 
     /** Creates a printer. {@code agent} is the only agent to report on. */
-    public PlacementPrinter(Verb verb, Offering offering, Optional<String> agent, boolean details) {
+    PlacementPrinter(Verb verb, Offering offering, Optional<String> agent, boolean details) {
         this.verb = verb;
         this.offering = offering;
         this.agent = agent;
@@ -35,19 +36,14 @@ public final class PlacementPrinter {
     }
 
     /** Prints the master's explanation of a workload. Call it first. */
-    public Causes causes(String kind, String id, ObjectNode json) {
+    Causes causes(String kind, String id, ObjectNode json) {
         causes = Causes.of(offering.master(), kind, id);
         causes.addTo(json);
         print(causes.lines());
         return causes;
     }
 
-    /** Returns the reports of a plugin under the workload's full ID, which the user may have abbreviated. */
-    public List<WaitingWork> work(String plugin, String id) {
-        return offering.work(id, Optional.of(plugin));
-    }
-
-    public void placement(WaitingWork work, ObjectNode json) {
+    void placement(WaitingWork work, ObjectNode json) {
         sentences(work.sentences());
         secrets(new SecretWaits(offering.master()).of(work), json);
         if (work.waiting() > 0) {
@@ -56,13 +52,13 @@ public final class PlacementPrinter {
     }
 
     /** Prints the scheduler's own explanation. */
-    public void sentences(List<String> sentences) {
+    void sentences(List<String> sentences) {
         var added = sentences.stream().filter(one -> !causes.covers(one)).toList();
         print(added, added.stream().limit(causes.external() ? 0 : SENTENCES_MAX).toList());
     }
 
     /** Prints the scheduler's and the master's reasons for not placing a task. */
-    public void offers(WaitingWork work, ObjectNode json) {
+    void offers(WaitingWork work, ObjectNode json) {
         print(
                 work.deciders(),
                 work.deciders().stream()
@@ -76,7 +72,7 @@ public final class PlacementPrinter {
         offering.work(work, agent).ifPresent(explained -> offers(explained, json));
     }
 
-    public void offers(OfferExplanation explained, ObjectNode json) {
+    void offers(OfferExplanation explained, ObjectNode json) {
         json.set("offers", explained.json());
         // A workload's causes include its demand, and so do the lines on a role's workloads.
         var summary = explained.summary(demand ->
@@ -84,12 +80,12 @@ public final class PlacementPrinter {
         print(explained.lines(), causes.external() ? List.of() : summary);
     }
 
-    public void secrets(List<String> messages, ObjectNode json) {
+    void secrets(List<String> messages, ObjectNode json) {
         print(messages);
         messages.forEach(message -> json.withArrayProperty("waitingForSecrets").add(message));
     }
 
-    public void print(List<String> lines) {
+    void print(List<String> lines) {
         print(lines, lines);
     }
 
@@ -107,7 +103,7 @@ public final class PlacementPrinter {
         }
     }
 
-    public void finish() {
+    void finish() {
         if (omitted) {
             verb.say("Add --details for the offers, agents and quotas in full.");
         }

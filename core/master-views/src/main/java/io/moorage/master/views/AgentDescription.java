@@ -1,7 +1,10 @@
-package io.moorage.cli.agents;
+package io.moorage.master.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.agents.AgentsVerb;
+import io.moorage.cli.agents.DiskText;
+import io.moorage.cli.agents.MeshText;
 import io.moorage.cli.client.AgentRuntimes;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
@@ -15,10 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The output of {@code moor describe AGENT}. Usage and tasks are left out if the master does not report them. */
-public record AgentDescription(Verb verb, MasterClient master, JsonNode agent) {
+record AgentDescription(Verb verb, MasterClient master, JsonNode agent) {
     private static final int TASKS_MAX = 500;
 
-    public void print() {
+    void print() {
         String filter = "agent=" + MasterClient.query(agent.path("id").asText());
         JsonNode usage =
                 master.get("/moorage/v1/usage/top?by=agent&" + filter).json().at("/items/0");

@@ -1,7 +1,9 @@
-package io.moorage.cli;
+package io.moorage.master.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.FakeMaster;
+import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +24,7 @@ class NodePoolVerbsTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        master = new FakeMaster();
+        master = FakeViews.master();
         terminal = Terminal.at(master, home);
         master.answer(KINDS, 200, """
                 {"kinds":[{"name":"pool","plugin":"pools","frameworkId":"f"}]}""");

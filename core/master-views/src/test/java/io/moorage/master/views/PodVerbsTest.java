@@ -1,7 +1,9 @@
-package io.moorage.cli;
+package io.moorage.master.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.FakeMaster;
+import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +26,7 @@ class PodVerbsTest {
 
     @BeforeEach
     void start() throws IOException {
-        master = new FakeMaster().answer("GET " + KINDS, 200, """
+        master = FakeViews.master().answer("GET " + KINDS, 200, """
                         {"kinds":[{"name":"pod","plugin":"service","frameworkId":"f"}]}""").answer("GET " + KINDS + "/pod/a-b", 200, """
                         {"id":"/a-b","state":"STARTING","rollout":{},"tasks":[
                           {"id":"first","agentId":"a","host":"h","state":"TASK_FINISHED"},

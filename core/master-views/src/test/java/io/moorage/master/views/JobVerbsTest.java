@@ -1,7 +1,9 @@
-package io.moorage.cli;
+package io.moorage.master.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.FakeMaster;
+import io.moorage.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +31,7 @@ class JobVerbsTest {
 
     @BeforeEach
     void start() throws IOException {
-        master = new FakeMaster();
+        master = FakeViews.master();
         terminal = Terminal.at(master, home);
         master.answer("GET " + KIND + "/nightly", 200, JOB).answer("GET /moorage/v1/workloads", 200, """
                 {"kinds":[{"name":"cron","plugin":"cron","frameworkId":"fw-2"},{"name":"batch","plugin":"batch","frameworkId":"fw-3"}]}""");

@@ -1,7 +1,9 @@
-package io.moorage.cli;
+package io.moorage.master.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.FakeMaster;
+import io.moorage.cli.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +29,7 @@ class BatchVerbsTest {
 
     @BeforeEach
     void start() throws IOException {
-        master = new FakeMaster();
+        master = FakeViews.master();
         terminal = Terminal.at(master, home);
         master.answer(
                 "GET /moorage/v1/workloads",
@@ -146,19 +148,10 @@ class BatchVerbsTest {
     }
 
     @Test
-    void shouldLetAJobWaitForALargerMachineIfANodePoolExists() throws IOException {
-        master.answer("POST " + ROOT, 201, job("waiting", 0, 0, 0).replace("\"cpus\":0.1", "\"cpus\":64"));
-        master.answer("GET /moorage/v1/agents", 200, "{\"agents\":[],\"renting\":true}");
-
-        var result = terminal.run("run", file(DEFINITION), "--detach");
-
-        assertThat(result.exitCode()).as(result.errors()).isZero();
-    }
-
-    @Test
     void shouldSayAtOnceThatNoAgentCanEverRunIt() throws IOException {
         // given
         master.answer("POST " + ROOT, 201, job("waiting", 0, 0, 0).replace("\"cpus\":0.1", "\"cpus\":64"));
+        master.answer("GET /moorage/v1/explain/fit", 200, "{\"cause\": \"It needs 64 cpus.\"}");
         // when
         var result = terminal.run("run", file(DEFINITION));
         // then
@@ -172,7 +165,7 @@ class BatchVerbsTest {
     void shouldNotFailAnAcceptedJobDuringAFailover() throws IOException {
         // given
         master.answer("POST " + ROOT, 201, job("waiting", 0, 0, 0))
-                .answerNow("GET /moorage/v1/state", 503, "{\"message\":\"Cannot reach the leading master.\"}");
+                .answerNow("GET /moorage/v1/explain/fit", 503, "{\"message\":\"Cannot reach the leading master.\"}");
         // when
         var result = terminal.run("run", file(DEFINITION), "--detach");
         // then

@@ -1,0 +1,41 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.moorage</groupId>
+    <artifactId>moorage</artifactId>
+    <version>0.5.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>moorage-master-views</artifactId>
+  <name>Moorage :: Master views</name>
+  <description>Composes the output of the reading commands.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-master</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-cli</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-cli</artifactId>
+      <version>${project.version}</version>
+      <classifier>fixtures</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-testing</artifactId>
+      <version>${project.version}</version>
+      <classifier>fixtures</classifier>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

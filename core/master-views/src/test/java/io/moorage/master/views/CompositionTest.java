@@ -1,0 +1,50 @@
+package io.moorage.master.views;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.FakeMaster;
+import io.moorage.cli.Terminal;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CompositionTest {
+    @TempDir
+    private Path home;
+
+    @Test
+    void shouldEndADescriptionWithTheDefinition() throws IOException {
+        try (var master = FakeViews.master()) {
+            master.answer(
+                    FakeMaster.SERVICES + "/a",
+                    200,
+                    "{\"id\": \"a\", \"converted\": false, \"definition\": {\"moorage\": 1, \"source\": \"x\"}}");
+
+            assertThat(Terminal.at(master, home).run("describe", "service:a").output())
+                    .endsWith("Definition:\n  moorage: 1\n  source: x\n");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "description, 400, The parameter 'id' is missing",
+        "explanation?format=json, 400, The parameter 'id' is missing",
+        "workloads?format=yaml, 400, Expected 'text' or 'json'",
+        "workloads?id=web&kind=service, 400, selects one workload",
+        "workloads?kind=nope, 422, Available kinds: service",
+        "workloads?id=nope, 422, No workload or task has this ID"
+    })
+    void shouldNameWhatIsWrongWithARequest(String view, int status, String why) throws IOException {
+        try (var master = FakeViews.master()) {
+            var answer = new MasterClient(MasterAddress.parse(master.address(), "test"), "test").get("/moorage/v1/views/" + view);
+
+            assertThat(answer.status()).isEqualTo(status);
+            assertThat(answer.json().at("/failure/why").asText()).contains(why);
+        }
+    }
+}
