@@ -113,7 +113,7 @@ public final class Moor {
         System.setProperty("picocli.converters.excludes", "java.sql.*");
         var invocation = Invocation.ofThisProcess();
         var cache = ClientCache.ofThisProcess();
-        cache.ifPresent(any -> WarmUp.start(invocation));
+        cache.ifPresent(any -> WarmUp.start(invocation, true));
         int code = run(invocation, args);
         cache.ifPresent(present -> present.createUnlessUsed(invocation.clock().instant()));
         System.exit(code);

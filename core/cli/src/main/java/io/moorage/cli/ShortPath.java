@@ -8,6 +8,7 @@ import io.moorage.cli.explain.ExplainVerb;
 import io.moorage.cli.tasks.LogsVerb;
 import io.moorage.cli.workload.DescribeVerb;
 import io.moorage.cli.workload.PsVerb;
+import io.moorage.trust.MasterTransport;
 import java.util.Optional;
 
 /**
@@ -19,11 +20,15 @@ public final class ShortPath {
 
     public static void main(String[] args) {
         var invocation = Invocation.ofThisProcess();
-        WarmUp.start(invocation);
+        WarmUp.start(invocation, false);
+        MasterTransport.preferBareSockets();
         int code = run(invocation, args);
         ClientCache.ofThisProcess()
                 .ifPresent(cache -> cache.createUnlessUsed(invocation.clock().instant()));
-        System.exit(code);
+        // An exit looks for a logger in every jar, which takes a quarter of the command's time.
+        if (code != 0) {
+            System.exit(code);
+        }
     }
 
     /** Runs one command line in this process, and returns its exit code. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * host's file is read at the first handshake and again when it changes. The JDK checks host names around this class.
  */
 public final class HostCertificates implements X509TrustManager {
-    private static final System.Logger LOG = System.getLogger(HostCertificates.class.getName());
+    
 
     /** Debian, Alpine and Arch; Red Hat, old and new; SUSE; macOS. */
     private static final List<String> BUNDLES = List.of(
@@ -124,11 +124,11 @@ public final class HostCertificates implements X509TrustManager {
                             .generateCertificate(
                                     new ByteArrayInputStream(blocks.group().getBytes(StandardCharsets.ISO_8859_1))));
                 } catch (CertificateException e) {
-                    LOG.log(System.Logger.Level.DEBUG, "Skipping a certificate in '%s'.".formatted(bundle), e);
+                    log().log(System.Logger.Level.DEBUG, "Skipping a certificate in '%s'.".formatted(bundle), e);
                 }
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "Cannot read the host's certificate authorities: %s".formatted(e));
+            log().log(System.Logger.Level.WARNING, "Cannot read the host's certificate authorities: %s".formatted(e));
         }
         return certificates;
     }
@@ -138,5 +138,10 @@ public final class HostCertificates implements X509TrustManager {
         var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
         return (X509TrustManager) factory.getTrustManagers()[0];
+    }
+
+    /** Not a constant, because finding a logger opens every jar, which would delay each command. */
+    private static System.Logger log() {
+        return System.getLogger(HostCertificates.class.getName());
     }
 }

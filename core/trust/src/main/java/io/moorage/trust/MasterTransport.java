@@ -6,6 +6,8 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
@@ -21,18 +23,20 @@ import javax.net.ssl.SSLSocketFactory;
 public record MasterTransport(Supplier<Optional<SSLSocketFactory>> sockets, boolean direct) {
     private static final int CONNECT_MILLIS_MAX = 5_000;
 
+    private static final List<String> PROXY_PROPERTIES =
+            List.of("http.proxyHost", "https.proxyHost", "socksProxyHost", "java.net.useSystemProxies");
+
+    private static volatile boolean bareSockets;
+
+    /** Makes this process send its reads as {@link SocketGet}, unless the JVM is told to use a proxy. */
+    public static void preferBareSockets() {
+        bareSockets = PROXY_PROPERTIES.stream().allMatch(name -> System.getProperty(name) == null);
+    }
+
     /** Prepares a request. It follows no redirect, which would take the token along to whatever that names. */
     public HttpURLConnection open(String method, String url, Optional<String> token, int silenceMillisMax)
             throws IOException {
-        var target = URI.create(url).toURL();
-        var connection = (HttpURLConnection) (direct ? target.openConnection(Proxy.NO_PROXY) : target.openConnection());
-        if (connection instanceof HttpsURLConnection tls) {
-            sockets.get().ifPresent(factory -> {
-                tls.setSSLSocketFactory(factory);
-                // The certificate identifies a master by its role, not by its host name.
-                tls.setHostnameVerifier((name, session) -> true);
-            });
-        }
+        var connection = connection(method, URI.create(url));
         connection.setRequestMethod(method);
         connection.setConnectTimeout(CONNECT_MILLIS_MAX);
         connection.setReadTimeout(silenceMillisMax);
@@ -41,6 +45,31 @@ public record MasterTransport(Supplier<Optional<SSLSocketFactory>> sockets, bool
             connection.setRequestProperty("Authorization", "Bearer " + token.get());
         }
         return connection;
+    }
+
+    private HttpURLConnection connection(String method, URI target) throws IOException {
+        boolean secure = target.getScheme().equals("https");
+        var factory = secure ? sockets.get() : Optional.<SSLSocketFactory>empty();
+        // Without a factory, the JDK's client must check the host name.
+        if (bareSockets && method.equals("GET") && target.getHost() != null && secure == factory.isPresent()) {
+            return new SocketGet(target, factory.orElse(null));
+        }
+        var url = target.toURL();
+        var connection = (HttpURLConnection) (direct ? url.openConnection(Proxy.NO_PROXY) : url.openConnection());
+        if (connection instanceof HttpsURLConnection tls && factory.isPresent()) {
+            tls.setSSLSocketFactory(factory.get());
+            // The certificate identifies a master by its role, not by its host name.
+            tls.setHostnameVerifier((name, session) -> true);
+        }
+        return connection;
+    }
+
+    /** Makes the handshake of a connection with TLS, and returns the server's chain. */
+    public static Certificate[] serverCertificates(HttpURLConnection connection) throws IOException {
+        connection.connect();
+        return connection instanceof SocketGet bare
+                ? bare.serverCertificates()
+                : ((HttpsURLConnection) connection).getServerCertificates();
     }
 
     /** Connects, and returns the stream for the request's body. */

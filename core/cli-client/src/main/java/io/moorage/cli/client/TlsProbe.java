@@ -5,9 +5,9 @@ import io.moorage.trust.HostCertificates;
 import io.moorage.trust.MasterTransport;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
 
 /**
  * The result of a TLS handshake and a request without credentials.
@@ -27,11 +27,10 @@ record TlsProbe(Optional<String> cluster, boolean down, boolean silent) {
         // Otherwise the connection's constructor reads the runtime's CAs, which it does not use.
         HostCertificates.install();
         try {
-            var connection = (HttpsURLConnection) new MasterTransport(authorities::sockets, false)
+            var connection = new MasterTransport(authorities::sockets, false)
                     .open("GET", address.url() + "/health", Optional.empty(), HANDSHAKE_MILLIS_MAX);
             connection.setConnectTimeout(CONNECT_MILLIS_MAX);
-            connection.connect();
-            var chain = connection.getServerCertificates();
+            var chain = MasterTransport.serverCertificates(connection);
             var authority = (X509Certificate) chain[chain.length - 1];
             release(connection);
             return new TlsProbe(Optional.of(Certificates.fingerprint(authority)), false, false);
@@ -42,7 +41,7 @@ record TlsProbe(Optional<String> cluster, boolean down, boolean silent) {
     }
 
     /** Completes the request, so that the connection can be reused. */
-    private static void release(HttpsURLConnection connection) {
+    private static void release(HttpURLConnection connection) {
         try (var body = connection.getInputStream()) {
             body.readNBytes(BODY_BYTES_MAX);
         } catch (IOException unhealthy) {

@@ -25,17 +25,21 @@ import javax.crypto.spec.SecretKeySpec;
 public final class WarmUp {
     private WarmUp() {}
 
-    public static void start(Invocation invocation) {
+    /** {@code jdkClient} is false for a command that sends its requests over bare sockets. */
+    public static void start(Invocation invocation, boolean jdkClient) {
+        // Jackson initializes BigDecimal, which computes large powers.
+        Thread.ofPlatform().daemon().name("moor-warm-up-json").start(() -> Json.read("{}"));
+        if (jdkClient) {
+            Thread.ofPlatform().daemon().name("moor-warm-up-http").start(WarmUp::http);
+        }
         if (Files.isDirectory(Authorities.folder(invocation))) {
             NativeCrypto.useSpareDirectory(invocation.moorHome());
             Thread.ofPlatform().daemon().name("moor-warm-up-tls").start(WarmUp::tls);
         }
-        Thread.ofPlatform().daemon().name("moor-warm-up-http").start(WarmUp::http);
     }
 
     private static void http() {
         try {
-            Json.read("{}");
             var unusedConnection = URI.create("http://127.0.0.1/").toURL().openConnection();
             var unusedAddress = InetAddress.getLoopbackAddress();
             var unusedSymbols = DecimalFormatSymbols.getInstance();

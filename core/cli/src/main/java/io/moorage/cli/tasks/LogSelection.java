@@ -22,12 +22,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Chooses the tasks whose logs {@code moor logs} prints. */
-record LogSelection(MasterClient master, Workload target, Consumer<String> warnings) {
+public record LogSelection(MasterClient master, Workload target, Consumer<String> warnings) {
     private static final Duration RECENT = Duration.ofMinutes(10);
     private static final int SEARCHED_MAX = 1_000;
 
     /** Returns the target's current tasks, and points to a recent failure of a service that they would hide. */
-    List<Sandbox> current(Instant now) {
+    public List<Sandbox> current(Instant now) {
         if (hasParts()) {
             return ofParts(part -> part.current(now));
         }
@@ -76,7 +76,7 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
         return found.stream().map(history::sandbox).toList();
     }
 
-    boolean hasParts() {
+    public boolean hasParts() {
         return !target.children().isEmpty();
     }
 

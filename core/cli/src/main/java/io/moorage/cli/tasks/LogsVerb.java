@@ -4,6 +4,8 @@ import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Since;
 import io.moorage.cli.tasks.client.Sandbox;
@@ -14,6 +16,7 @@ import io.moorage.cli.workload.kind.FollowedWorkload;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.endpoints.LogMarks;
 import io.moorage.protocol.api.LogApi;
+import io.moorage.protocol.api.ViewApi;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -126,6 +129,9 @@ public final class LogsVerb extends AskingVerb {
         terminal = TerminalText.showsOutput();
         from = since.map(text -> Since.parse(text, now()));
         var master = master();
+        if (!follow && !previous && grep.isEmpty() && from.isEmpty() && printSelectedByMaster(master)) {
+            return ExitCode.OK;
+        }
         var workload = new FollowedWorkload(master, new WorkloadResolver(master).findOrPast(id));
         var selection = new LogSelection(master, workload.target(), this::warn);
         if (grep.isPresent()) {
@@ -154,6 +160,22 @@ public final class LogsVerb extends AskingVerb {
         sandboxes.forEach(sandbox -> follower.add(sandbox, found -> tails(found, printer)));
         follower.follow(later -> tails(later, files(later), log -> new MergedLogs.Rest("", 0), printer));
         return ExitCode.OK;
+    }
+
+    /** Saves a dozen requests. Returns false if there is nothing to print, so that the usual way finds and reports the cause. */
+    private boolean printSelectedByMaster(MasterClient master) {
+        var view = master.send(ApiRequest.of(ViewApi.VIEW_LOGS).query("id", id)).json();
+        var sandboxes = new ArrayList<Sandbox>();
+        for (var task : view.path("logs").path("tasks")) {
+            sandboxes.add(Sandbox.of(master, task.path("frameworkId").asText(), task));
+        }
+        if (sandboxes.isEmpty()) {
+            return false;
+        }
+        Json.texts(view.path("warnings")).forEach(this::warn);
+        boolean ofParts = view.path("logs").path("ofParts").asBoolean();
+        printInOrder(sandboxes, new LogPrinter(this, terminal, sandboxes.size() > 1 || ofParts, false, timestamps), ofParts);
+        return true;
     }
 
     private ExitCode search(LogSelection selection, String pattern) {

@@ -7,6 +7,7 @@ import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.trust.MasterTransport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -36,6 +37,9 @@ public final class TrainingRun {
     public static void main(String[] args) throws IOException {
         var invocation = Invocation.ofThisProcess();
         boolean shortPath = args[0].equals("short");
+        if (shortPath) {
+            MasterTransport.preferBareSockets();
+        }
         var failed = run(invocation, shortPath, List.of(args).subList(1, args.length));
         if (!failed.isEmpty()) {
             throw new IllegalStateException("Commands failed: " + failed);

@@ -5,6 +5,8 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
+import io.moorage.cli.tasks.LogSelection;
+import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.ViewApi;
@@ -22,13 +24,14 @@ import java.util.function.Function;
 /** One run of a view. The code of the views prints to it as a command would. */
 final class Composition extends Verb {
     static final List<Operation<Empty, ViewApi.View>> VIEWS =
-            List.of(ViewApi.VIEW_WORKLOADS, ViewApi.VIEW_DESCRIPTION, ViewApi.VIEW_EXPLANATION);
+            List.of(ViewApi.VIEW_WORKLOADS, ViewApi.VIEW_DESCRIPTION, ViewApi.VIEW_EXPLANATION, ViewApi.VIEW_LOGS);
 
     private final Operation<?, ?> view;
     private final Function<String, Optional<String>> query;
     private final MasterClient master;
     private final boolean json;
     private final List<String> warnings = new ArrayList<>();
+    private Optional<ViewApi.LogSources> logs = Optional.empty();
 
     record Result(int status, ViewApi.View view) {}
 
@@ -62,7 +65,7 @@ final class Composition extends Verb {
             };
         }
         out.flush();
-        return new Result(status, new ViewApi.View(bytes.toString(StandardCharsets.UTF_8), composition.warnings, failure));
+        return new Result(status, new ViewApi.View(bytes.toString(StandardCharsets.UTF_8), composition.warnings, failure, composition.logs));
     }
 
     @Override
@@ -76,10 +79,20 @@ final class Composition extends Verb {
             var agent = query.apply("agent").map(text -> ExplanationView.agentId(master, text));
             new ExplanationView(this, id(), query.apply("of"), agent)
                     .print(master, query.apply("details").equals(Optional.of("true")));
+        } else if (view.equals(ViewApi.VIEW_LOGS)) {
+            logs = Optional.of(selectLogs());
         } else {
             list(new WorkloadsView(this, master));
         }
         return ExitCode.OK;
+    }
+
+    private ViewApi.LogSources selectLogs() {
+        var selection = new LogSelection(master, new WorkloadResolver(master).findOrPast(id()), this::warn);
+        var tasks = selection.current(now()).stream()
+                .map(log -> new ViewApi.LogSource(log.frameworkId(), log.taskId(), log.agentId(), log.logPrefix()))
+                .toList();
+        return new ViewApi.LogSources(tasks, selection.hasParts());
     }
 
     private void list(WorkloadsView workloads) {

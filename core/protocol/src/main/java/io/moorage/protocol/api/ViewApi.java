@@ -35,6 +35,9 @@ public final class ViewApi {
             Parameter.text("agent", "Considers only this agent."),
             Parameter.flag("details", "Adds every rejected offer, rule and recent decision."));
 
+    public static final Operation<Empty, View> VIEW_LOGS = view(
+            "logs", "Select the logs that `moor logs` prints", Parameter.text("id", "A workload or task.").required());
+
     public record View(
             @Field("The wording of the format `text` may change in any release.")
             String output,
@@ -42,7 +45,19 @@ public final class ViewApi {
             List<String> warnings,
 
             @Field("Present if the view is incomplete. The status is then 400, 422 or 503.")
-            Optional<ViewFailure> failure) {}
+            Optional<ViewFailure> failure,
+
+            @Field("Only in the view `logs`.") Optional<LogSources> logs) {}
+
+    public record LogSources(
+            List<LogSource> tasks,
+            @Field("Whether they are those of a workload's parts.") boolean ofParts) {}
+
+    public record LogSource(
+            String frameworkId,
+            String taskId,
+            Optional<String> agentId,
+            @Field("What precedes `stdout` and `stderr` in the paths.") String filePrefix) {}
 
     public record ViewFailure(String what, String why, String remedy) {}
 

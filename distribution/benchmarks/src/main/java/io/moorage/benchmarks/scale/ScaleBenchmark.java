@@ -286,6 +286,7 @@ public final class ScaleBenchmark {
         long start = System.nanoTime();
         leader.kill();
         masters.remove(leader);
+        await("disconnected agents", () -> connected - fleet.connected.get(), 1);
         var weight = Json.object().put("weight", 2);
         await(
                 "masters that take a write",
@@ -297,7 +298,7 @@ public final class ScaleBenchmark {
                 1);
         seconds("firstWrite", "from the leader's death until a write", start);
         findLeader();
-        await("disconnected agents", () -> connected - fleet.connected.get(), 1);
+        
         await("connected agents", fleet.connected::get, connected);
         seconds("agentsBack", "until all agents are back", start);
         launchOne();
