@@ -100,6 +100,28 @@ class ReleaseTest {
     }
 
     @Test
+    void shouldReleaseJobsInTheGroupOfTheServicesAndRunThemOnce() {
+        String[] parts = {
+            service("shop/web", "web", "'after': ['migrate']"),
+            job("shop/migrate", "ok1", "'after': ['shop/db']"),
+            job("shop/nightly", "report", "'schedule': '0 3 * * *'"),
+            job("shop-nightly", "other", "'schedule': '0 3 * * *'"),
+            DB
+        };
+        release("", parts);
+        cluster.changeLeader();
+        cluster.settle();
+
+        assertThat(shop.submit("shop", "", parts).json().path("changed").asBoolean())
+                .isFalse();
+        shop.pass(Duration.ofSeconds(5));
+        assertThat(shop.started).containsExactly("db", "ok1", "web");
+        assertThat(Stream.of("shop/nightly", "shop-nightly")
+                        .map(id -> shop.stored("cron", id).path("command").asText()))
+                .containsExactly("report", "other");
+    }
+
+    @Test
     void shouldReturnAllPartsAndNameTheJobsThatRanWhenAServiceCrashes() {
         release("", files("1"));
 

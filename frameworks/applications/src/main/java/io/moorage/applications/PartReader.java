@@ -179,6 +179,16 @@ final class PartReader {
                 return found;
             }
         }
+        var named = findById(dependent, kind, id);
+        // A service also finds the other kinds in its own group by their names.
+        return named.isEmpty() && dependent.hasPathId()
+                ? servicePaths(dependent, id).stream()
+                        .flatMap(path -> findById(dependent, kind, path).stream())
+                        .toList()
+                : named;
+    }
+
+    private List<Part> findById(Part dependent, String kind, String id) {
         var named = byId.getOrDefault(ChildMessage.relative(id), List.of()).stream()
                 .filter(other -> other.index() != dependent.index() && !(dependent.hasPathId() && other.hasPathId()))
                 .filter(other -> kind.isEmpty()
@@ -191,10 +201,14 @@ final class PartReader {
         return own.isEmpty() ? named : own;
     }
 
-    /** A path can name a group. Only a plain name, or one that starts with a dot, is relative. */
+    /** Only a plain name, or one that starts with a dot, is relative. */
+    private static List<String> servicePaths(Part dependent, String id) {
+        return ServicePaths.candidates("/" + dependent.id(), id.contains("/") && !id.startsWith(".") ? "/" + id : id);
+    }
+
+    /** A path can name a group. */
     private List<Part> findServices(Part dependent, String id) {
-        return ServicePaths.candidates("/" + dependent.id(), id.contains("/") && !id.startsWith(".") ? "/" + id : id)
-                .stream()
+        return servicePaths(dependent, id).stream()
                 .map(path -> services.subMap(path, path + '0').values().stream()
                         .filter(other ->
                                 other.index() != dependent.index() && ServicePaths.covers(path, "/" + other.id()))

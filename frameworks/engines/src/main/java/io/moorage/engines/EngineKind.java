@@ -59,7 +59,18 @@ record EngineKind(
         Clusters clusters, Controller controller, Notifier notifier, WorkloadHistory history, List<String> warnings)
         implements WorkloadKind {
     static final int CLUSTERS_MAX = 1000;
+    private static final int ID_LENGTH_MAX = 63;
     private static final int DEFINITION_CHARS_MAX = 128 * 1024;
+
+    @Override
+    public String readId(Cursor definition) {
+        var id = WorkloadKind.readPathId(definition, ID_LENGTH_MAX);
+        // A master of the previous release would take the keys of 'shop/ray' for those of 'shop'.
+        if (id.contains("/") && clusters.amongPreviousMasters()) {
+            definition.invalidAt("id", "Cannot have a slash until all masters are upgraded.");
+        }
+        return id;
+    }
 
     @Override
     public Optional<Notifier> workloadNotifier() {
@@ -139,7 +150,7 @@ record EngineKind(
                                 Optional.of(new Observation.Outage(false, "", 0))))
                 .map(seen -> seen.condition() != Observation.Condition.WAITING
                         ? seen
-                        : clusters.volumes().withPrefix(id + "/").stream()
+                        : clusters.volumes().withPrefix(Cluster.keyPrefix(id)).stream()
                                 .filter(binding -> binding.state() != VolumeBinding.State.KEPT)
                                 .flatMap(binding -> clusters.volumes().obstacle(binding).stream())
                                 .findFirst()
@@ -363,7 +374,7 @@ record EngineKind(
 
     @Override
     public List<DataLoss> purgeLosses(Change change) {
-        var losses = new ArrayList<>(clusters.volumes().losses(change.id() + "/"));
+        var losses = new ArrayList<>(clusters.volumes().losses(Cluster.keyPrefix(change.id())));
         if (clusters.records().exist(change.id())) {
             losses.add(new DataLoss(
                     "job-state", "the state from which its jobs would resume, with their checkpoints in the store"));

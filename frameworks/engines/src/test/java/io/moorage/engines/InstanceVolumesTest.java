@@ -131,6 +131,17 @@ class InstanceVolumesTest implements SchedulerFactory {
         assertThat(host.committed()).isEmpty();
     }
 
+    @Test
+    void shouldRejectAPathWhileAPreviousMasterCanTakeOver() {
+        setMasters(true);
+
+        var response = host.request(
+                "PUT", EngineHost.PATH, "{'moorage': 1, 'kind': 'engine', 'id': 'c/d', %s}".formatted(TOY));
+
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.body().toUtf8()).contains("until all masters are upgraded");
+    }
+
     private void startWithPersistentVolumes() {
         setMasters(true);
         engine.start(VOLUME);

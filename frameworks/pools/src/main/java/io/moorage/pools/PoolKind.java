@@ -41,6 +41,12 @@ record PoolKind(
         implements WorkloadKind {
     static final int POOLS_MAX = 32;
     static final int DEFINITION_CHARS_MAX = 64 * 1024;
+    private static final int ID_LENGTH_MAX = 63;
+
+    @Override
+    public String readId(Cursor definition) {
+        return WorkloadKind.readPathId(definition, ID_LENGTH_MAX);
+    }
 
     @Override
     public Collection<String> ids() {

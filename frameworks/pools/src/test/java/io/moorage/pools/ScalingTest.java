@@ -38,6 +38,27 @@ final class ScalingTest {
     }
 
     @Test
+    void shouldKeepTheMachinesOfAPoolWithAPathAcrossAFailover() {
+        pools.waiting = 1;
+        assertThat(pools.submit("shop/../gpu", PoolHost.SMALL, "'max': 5").status())
+                .isEqualTo(422);
+        assertThat(pools.submit("shop/gpu", PoolHost.SMALL, "'max': 5").status())
+                .isEqualTo(201);
+        pools.run(10);
+        pools.host.restart();
+        pools.run(30);
+
+        assertThat(pools.creates).hasSize(1);
+        assertThat(pools.creates.getFirst().machineId()).startsWith("shop-gpu-small-");
+        assertThat(pools.creates.getFirst().attributes()).containsEntry(MachineAttributes.POOL, "shop/gpu");
+        assertThat(pools.host
+                        .get("/moorage/v1/workloads/pool/shop/gpu")
+                        .path("id")
+                        .asText())
+                .isEqualTo("shop/gpu");
+    }
+
+    @Test
     void shouldReportHowLongMachinesTookToJoin() {
         pools.waiting = 1;
         pools.start("'max': 1");

@@ -45,6 +45,14 @@ class DirectoryRunTest {
     }
 
     @Test
+    void shouldOrderAServiceAfterAJobInItsGroup() throws IOException {
+        master.write("shop/a.yaml", "{moorage: 1, kind: service, id: shop/web, after: migrate}");
+        master.write("shop/b.yaml", "{moorage: 1, kind: job, id: shop/migrate, command: x}");
+
+        assertThat(run("shop", "--dry-run").output()).containsSubsequence("batch:shop/migrate", "service:/shop/web");
+    }
+
+    @Test
     void shouldGiveEveryCloneOfARepositoryTheSameSource() throws IOException, InterruptedException {
         for (var clone : Map.of(
                         "laptop", "git@example.org:team/shop.git", "ci", "https://ci:secret@example.org/team/shop")

@@ -5,6 +5,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
+import io.moorage.api.WorkloadIds;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
@@ -166,7 +167,7 @@ final class TaskSource {
             case STEPS -> demandId.lastIndexOf("--");
             case MEMBERS, NAMES, NUMBERED -> demandId.indexOf('/');
         };
-        var ids = end > 0 ? List.of(demandId, demandId.substring(0, end)) : List.of(demandId);
+        var ids = end > 0 ? List.of(demandId, WorkloadIds.ofFlat(demandId.substring(0, end))) : List.of(demandId);
         return owner.kinds.stream()
                 .flatMap(kind -> ids.stream().map(id -> List.of(kind, id)))
                 .toList();

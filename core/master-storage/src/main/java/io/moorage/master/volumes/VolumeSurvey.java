@@ -3,6 +3,7 @@ package io.moorage.master.volumes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.AgentId;
 import io.moorage.api.PluginId;
+import io.moorage.api.WorkloadIds;
 import io.moorage.api.cluster.ClusterLineage;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
@@ -127,7 +128,7 @@ public final class VolumeSurvey {
                     var stem = VolumeNames.stem(name) + "_";
                     return row.id().startsWith("/")
                             ? key.startsWith(name + "#") || key.matches(stem + "[0-9]+")
-                            : key.startsWith(name + "/") || key.matches(stem + "[^_]+-[0-9]+");
+                            : key.startsWith(WorkloadIds.flat(name) + "/") || key.matches(stem + "[^_]+-[0-9]+");
                 })
                 .findFirst();
     }

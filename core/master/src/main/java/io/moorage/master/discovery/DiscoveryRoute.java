@@ -51,6 +51,7 @@ public record DiscoveryRoute(Peers peers, String hostname) implements Feature {
                 if (framework != null
                         && framework.traits().catalog().isEmpty()
                         && discoverable(task)
+                        && (framework.plugin().isEmpty() || !isNamedByPath(task.info()))
                         && !isPrivate(task.role(), task.info(), policy)
                         && !state.decided().killIntents().containsKey(task.key())) {
                     tasks.add(task(task, agent, framework.info().name()));
@@ -71,6 +72,11 @@ public record DiscoveryRoute(Peers peers, String hostname) implements Feature {
                         .flatMap(TaskStatus::healthy)
                         .orElse(task.info().healthCheck().isEmpty())
                 && (task.info().discovery().isPresent() || !hostPorts(task).isEmpty());
+    }
+
+    /** Mesos-DNS drops slashes, so the workload {@code a/b} would take the name of {@code ab}. */
+    static boolean isNamedByPath(TaskInfo task) {
+        return task.discovery().flatMap(DiscoveryInfo::name).orElse(task.name()).contains("/");
     }
 
     /** DNS has no authentication, so a tenant's task must ask to be shown. */

@@ -34,4 +34,15 @@ class DiscoveryRouteTest {
 
         assertThat(DiscoveryRoute.isPrivate(role, task, LaunchPolicy.NONE)).isEqualTo(hidden);
     }
+
+    @ParameterizedTest
+    @CsvSource({"a/b,true", "a/b.head-0,true", "ab,false", "a-b.head-0,false"})
+    void shouldRecognizeTheNameOfAWorkloadInAGroup(String name, boolean path) {
+        var task = TaskInfo.builder(new TaskId("t"), new AgentId("a"))
+                .name(name)
+                .command(CommandInfo.shell("true", Map.of()))
+                .build();
+
+        assertThat(DiscoveryRoute.isNamedByPath(task)).isEqualTo(path);
+    }
 }

@@ -22,6 +22,7 @@ import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Versions;
 import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.notify.Observation;
 import io.moorage.workload.notify.Observation.Condition;
@@ -31,12 +32,10 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The scheduler behind every operator. It serves the kind, and launches no tasks itself. */
 final class OperatorScheduler extends KindScheduler {
     private static final int ID_LENGTH_MAX = 120;
-    private static final Pattern ID = Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?(/[a-z0-9]([a-z0-9-]*[a-z0-9])?)*");
 
     private final OperatorState state;
     private final SubmissionChecks checks;
@@ -205,12 +204,7 @@ final class OperatorScheduler extends KindScheduler {
 
     @Override
     public String readId(Cursor definition) {
-        var id = definition.requiredText("id", ID_LENGTH_MAX);
-        if (!id.isBlank() && !ID.matcher(id).matches()) {
-            definition.invalidAt(
-                    "id", "Must be a path such as shop/db, of lower-case letters, digits and inner hyphens.");
-        }
-        return id;
+        return WorkloadKind.readPathId(definition, ID_LENGTH_MAX);
     }
 
     @Override

@@ -45,7 +45,7 @@ public final class FieldTable {
                                 .required(),
                         Field.choice("kind", List.of(kind), "The kind of workload.")
                                 .required(),
-                        Field.text("id", Cursor.NAME_LENGTH_MAX, "The workload's name.")
+                        Field.text("id", Cursor.NAME_LENGTH_MAX, "The workload's name, or a path such as shop/nightly.")
                                 .required()
                                 .formerly("name"),
                         Field.text(

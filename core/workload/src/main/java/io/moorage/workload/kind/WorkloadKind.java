@@ -5,6 +5,7 @@ import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.Stable;
 import io.moorage.api.TaskId;
+import io.moorage.api.WorkloadIds;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.volume.DataLoss;
 import io.moorage.workload.Turn;
@@ -176,8 +177,22 @@ public interface WorkloadKind {
     /** Reads and validates the ID of a definition. By default, it is a DNS label in the field {@code id}. */
     default String readId(Cursor definition) {
         var id = definition.requiredText("id", 63);
-        if (!id.isBlank() && !id.matches("[a-z0-9]([a-z0-9-]*[a-z0-9])?")) {
+        if (!id.isBlank() && !WorkloadIds.isName(id)) {
             definition.invalidAt("id", "Must consist of lower-case letters, digits and inner hyphens.");
+        }
+        return id;
+    }
+
+    /**
+     * Reads an ID that may be a path such as {@code shop/web}, for an override of {@link #readId}. Task IDs cannot have its slashes.
+     *
+     * @since 0.6
+     */
+    @Experimental(since = "0.6")
+    static String readPathId(Cursor definition, int lengthMax) {
+        var id = definition.requiredText("id", lengthMax);
+        if (!id.isBlank()) {
+            WorkloadIds.problem(id, lengthMax).ifPresent(message -> definition.invalidAt("id", "%s", message));
         }
         return id;
     }

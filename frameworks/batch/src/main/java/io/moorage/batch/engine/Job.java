@@ -3,6 +3,7 @@ package io.moorage.batch.engine;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
 import io.moorage.api.TaskId;
+import io.moorage.api.WorkloadIds;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.Step;
 import io.moorage.workload.launch.Backoff;
@@ -390,7 +391,7 @@ public final class Job {
     TaskId taskId(int ordinal, int launch) {
         var later = laterTags.floorEntry(launch);
         if (definition.reuse()) {
-            return new TaskId(id() + "." + (later == null ? tag : later.getValue()) + ".slot" + launch);
+            return new TaskId(WorkloadIds.flat(id()) + "." + (later == null ? tag : later.getValue()) + ".slot" + launch);
         }
         return LiveTask.id(
                 id(),

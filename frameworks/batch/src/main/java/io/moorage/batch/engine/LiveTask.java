@@ -3,6 +3,7 @@ package io.moorage.batch.engine;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
+import io.moorage.api.WorkloadIds;
 import io.moorage.batch.slot.Slot;
 import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.mount.VolumeKey;
@@ -49,7 +50,7 @@ public record LiveTask(
 
     /** @param tag of the job, which differs from that of an earlier job of the same id */
     static TaskId id(String jobId, String tag, int index, int launch) {
-        return new TaskId(jobId + "." + tag + "." + index + "." + launch);
+        return new TaskId(WorkloadIds.flat(jobId) + "." + tag + "." + index + "." + launch);
     }
 
     public boolean unreachable() {

@@ -1,9 +1,10 @@
 package io.moorage.batch.engine;
 
 import io.moorage.api.TaskId;
+import io.moorage.api.WorkloadIds;
 import io.moorage.framework.state.RecordKey;
 
-/** The keys of stored records. A job's id has neither colon, slash nor dot, so they are never ambiguous. */
+/** The keys of stored records. A job's ID has no colon or dot, and is flat where a slash follows it, so they are never ambiguous. */
 final class StateKey {
     static final RecordKey<String> JOB = RecordKey.ofText("job:");
     static final RecordKey<String> COURSE = RecordKey.ofText("course:");
@@ -16,13 +17,14 @@ final class StateKey {
     private StateKey() {}
 
     static String chunk(String id, int number) {
-        return CHUNK.of(id + "/" + number);
+        return CHUNK.of(WorkloadIds.flat(id) + "/" + number);
     }
 
     /** The id of the job that a record is part of. */
     static String jobOf(String key) {
         var rest = key.substring(key.indexOf(':') + 1);
-        return CHUNK.matches(key) ? before(rest, '/') : TASK.matches(key) ? before(rest, '.') : rest;
+        return WorkloadIds.ofFlat(
+                CHUNK.matches(key) ? before(rest, '/') : TASK.matches(key) ? before(rest, '.') : rest);
     }
 
     private static String before(String text, char end) {

@@ -7,11 +7,14 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Commands;
+import io.moorage.batch.model.JobDefinition;
 import io.moorage.framework.http.HttpApi;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Parsed;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The native API of batch jobs. */
 public final class Api extends HttpApi {
@@ -33,7 +36,7 @@ public final class Api extends HttpApi {
     /** Returns the ID of the job or stored definition that a request creates, changes or removes. */
     public static Optional<String> definedId(Request request) {
         var call = Call.of(request).from(PREFIX);
-        var path = call.resource().equals(StoredRoutes.SEGMENT) ? call.rest() : call.segments();
+        var path = joinId(call.resource().equals(StoredRoutes.SEGMENT) ? call.rest() : call.segments());
         if (call.method().equals("GET") || path.size() > 1) {
             return Optional.empty();
         }
@@ -42,12 +45,25 @@ public final class Api extends HttpApi {
                 : path.stream().findFirst();
     }
 
+    /** Joins the segments of the ID at the start of a path. A reserved word, or {@code tasks} and a task's dotted ID, may follow it. */
+    private static List<String> joinId(List<String> path) {
+        int size = path.size();
+        if (size < 2) {
+            return path;
+        }
+        boolean ofTask = size > 2 && path.get(size - 2).equals("tasks") && path.getLast().contains(".");
+        int end = size - (ofTask ? 2 : JobDefinition.ROUTES.contains(path.getLast()) ? 1 : 0);
+        return Stream.concat(Stream.of(String.join("/", path.subList(0, end))), path.subList(end, size).stream())
+                .toList();
+    }
+
     @Override
     protected Response route(Turn turn, Call call) {
-        var rest = call.from(PREFIX).segments();
-        if (!rest.isEmpty() && rest.get(0).equals(StoredRoutes.SEGMENT)) {
-            return new StoredRoutes(engine).handle(turn, call, rest.subList(1, rest.size()));
+        var below = call.from(PREFIX);
+        if (below.resource().equals(StoredRoutes.SEGMENT)) {
+            return new StoredRoutes(engine).handle(turn, call, joinId(below.rest()));
         }
+        var rest = joinId(below.segments());
         if (!rest.isEmpty()
                 && turn.caller().confined()
                 && engine.state().members(rest.get(0)).stream()

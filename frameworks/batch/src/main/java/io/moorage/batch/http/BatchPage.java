@@ -1,6 +1,7 @@
 package io.moorage.batch.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.WorkloadIds;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
 import io.moorage.workload.Turn;
@@ -248,7 +249,7 @@ record BatchPage(BatchEngine engine, Turn turn, String id, List<Job> jobs) {
             tab.line(Content.of("No task has started yet."));
         } else if (!JobRoutes.isWorkflow(id, jobs)) {
             tab.taskSpans(
-                    jobs.getFirst().submissionId(), id + ".", jobs.getFirst().createdAt());
+                    jobs.getFirst().submissionId(), WorkloadIds.flat(id) + ".", jobs.getFirst().createdAt());
         }
     }
 

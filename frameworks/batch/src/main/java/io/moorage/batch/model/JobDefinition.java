@@ -1,6 +1,7 @@
 package io.moorage.batch.model;
 
 import io.moorage.api.Role;
+import io.moorage.api.WorkloadIds;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.spec.UnreachablePolicy;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -40,15 +42,36 @@ public record JobDefinition(
     /** The task id is this and at most 30 characters more. It has no dot, so that the task id can be taken apart. */
     public static final int ID_LENGTH_MAX = 64;
 
-    private static final Pattern LEGAL_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+    /** The words that follow an ID in the routes, so that a path cannot end with them. */
+    public static final Set<String> ROUTES = Set.of("lease", "results", "retry", "runs", "status", "stop", "tasks");
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+    private static final Pattern STEP_SUFFIX = Pattern.compile("(?<=[a-z0-9])--" + NAME.pattern() + "\\z");
 
     public JobDefinition {
 
         after = List.copyOf(after);
     }
 
-    public static boolean legalId(String id) {
-        return LEGAL_ID.matcher(id).matches();
+    /** Returns whether a text can name a step, or a job outside any group. */
+    static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
+    /** Returns an error message, unless a job or step can have this ID. */
+    static Optional<String> idProblem(String id) {
+        int slash = id.lastIndexOf('/');
+        if (slash < 0 || id.length() > ID_LENGTH_MAX) {
+            return isName(id)
+                    ? Optional.empty()
+                    : Optional.of(
+                            "Use 1 to %d ASCII letters, digits, dashes and underscores, starting with a letter or digit, or a path such as shop/nightly of that length."
+                                    .formatted(ID_LENGTH_MAX));
+        }
+        var last = id.substring(slash + 1);
+        return ROUTES.contains(last)
+                ? Optional.of("The last segment '%s' is reserved. Choose another name.".formatted(last))
+                : WorkloadIds.problem(STEP_SUFFIX.matcher(id).replaceFirst(""), ID_LENGTH_MAX);
     }
 
     /** Returns whether this is the run of a schedule, which reports its result. Only such a run has a scheduled time. */

@@ -137,7 +137,7 @@ public final class JobReader {
     static List<String> readAfter(Cursor fields, String id) {
         var after = fields.texts("after", JobLimits.AFTER_MAX, JobLimits.NAME_LENGTH_MAX);
         for (var other : after) {
-            if (!JobDefinition.legalId(other) || other.equals(id)) {
+            if (JobDefinition.idProblem(other).isPresent() || other.equals(id)) {
                 fields.invalidAt("after", "'%s' must be the ID of another job.", Cursor.shorten(other));
             }
         }
@@ -149,13 +149,9 @@ public final class JobReader {
         var id = given.orElse("");
         if (!fields.has("id")) {
             fields.invalidAt("id", "Is missing. Give the job an ID, such as 'nightly'.");
-        } else if (given.isPresent() && !JobDefinition.legalId(id)) {
-            fields.invalidAt(
-                    "id",
-                    "Invalid job ID '%s': use 1 to %d ASCII letters, digits, dashes and underscores, starting with a letter or digit.",
-                    Cursor.shorten(id),
-                    JobDefinition.ID_LENGTH_MAX);
         }
+        given.flatMap(JobDefinition::idProblem)
+                .ifPresent(problem -> fields.invalidAt("id", "Invalid job ID '%s'. %s", Cursor.shorten(id), problem));
         return id;
     }
 

@@ -29,7 +29,7 @@ final class StepGraph {
         var name = node.step().name();
         if (name.isEmpty() && !node.fields().has("name")) {
             node.fields().invalidAt("name", "Is missing. Give the step a name, such as 'build'.");
-        } else if (!JobDefinition.legalId(name)) {
+        } else if (!JobDefinition.isName(name)) {
             node.fields()
                     .invalidAt(
                             "name",

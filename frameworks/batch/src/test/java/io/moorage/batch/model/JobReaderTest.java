@@ -80,7 +80,7 @@ class JobReaderTest {
             'array':0                      | /array Invalid value 0: must be
             'array':2.5                    | /array Invalid value 2.5: must be
             'array':1e999                  | /array Invalid value
-            'id':'a/b'                     | /id Invalid job ID 'a/b'
+            'id':'a//b'                    | /id Invalid job ID 'a//b'
             'id':'läuft'                   | /id Invalid job ID 'läuft'
             'id':''                        | /id Invalid job ID ''
             'id':'..'                      | /id Invalid job ID '..'

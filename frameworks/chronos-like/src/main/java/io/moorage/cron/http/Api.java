@@ -91,7 +91,7 @@ public final class Api extends HttpApi {
         var call = belowPrefix(Call.of(request));
         return switch (call.resource()) {
             case "job" ->
-                call.rest().stream().findFirst().filter(any -> call.method().equals("DELETE"));
+                Optional.of(String.join("/", call.rest())).filter(name -> !name.isEmpty() && call.method().equals("DELETE"));
             case "iso8601", "dependency", "definition" ->
                 body(call)
                         .toOptional()

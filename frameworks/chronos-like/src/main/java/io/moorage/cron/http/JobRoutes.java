@@ -102,29 +102,32 @@ final class JobRoutes {
     Response handle(Turn turn, Call call) {
         var access = new JobAccess(state, turn.caller());
         var path = call.rest();
-        if (path.size() == 2 && path.get(0).equals("success")) {
+        var name = String.join("/", path);
+        if (path.size() > 1 && path.get(0).equals("success")) {
             requireMethod(call, "PUT");
-            return success(turn, access.name(path.get(1)));
+            return success(turn, access.name(name.substring("success/".length())));
         }
-        if (path.size() == 2 && path.get(0).equals("stat")) {
+        if (path.size() > 1 && path.get(0).equals("stat")) {
             requireMethod(call, "GET");
-            var job = access.job(path.get(1));
+            var job = access.job(call.from(1));
             return Answer.json(200, StatJson.write(job, state.history(job.name())));
         }
-        if (path.size() == 4 && path.get(1).equals("task") && path.get(3).equals("progress")) {
+        // Only jobs in Chronos' syntax report progress, and a job itself takes no POST.
+        boolean ofJob = !call.method().equals("POST") && JobName.parse(name).toOptional().isPresent();
+        if (!ofJob && path.size() == 4 && path.get(1).equals("task") && path.get(3).equals("progress")) {
             return runs.progress(call, access.job(path.get(0)), path.get(2));
         }
-        if (path.size() != 1) {
+        if (!ofJob && path.size() != 1) {
             throw unknownEndpoint();
         }
         return switch (call.method()) {
-            case "GET" -> Answer.json(200, job(call, access.job(path.get(0)), turn));
+            case "GET" -> Answer.json(200, job(call, access.job(name), turn));
             case "PUT" ->
                 runs.start(
                         turn,
-                        access.name(path.get(0)),
+                        access.name(name),
                         new RunInput(call.parameter("arguments").orElse(""), Map.of()));
-            case "DELETE" -> ChronosAnswer.done(engine.commands().delete(turn, access.deletable(path.get(0))));
+            case "DELETE" -> ChronosAnswer.done(engine.commands().delete(turn, access.deletable(name)));
             default -> throw wrongMethod("GET, PUT or DELETE");
         };
     }

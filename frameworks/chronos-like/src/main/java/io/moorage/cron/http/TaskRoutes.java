@@ -17,15 +17,18 @@ record TaskRoutes(CronEngine engine) {
         if (path.size() == 1) {
             return report(call);
         }
-        if (path.isEmpty() || path.size() > 3 || !path.get(0).equals("kill")) {
+        if (path.isEmpty() || !path.get(0).equals("kill")) {
             throw unknownEndpoint();
         }
         requireMethod(call, "DELETE");
-        var name = new JobAccess(engine.state(), turn.caller()).name(path.get(1));
+        // A task's ID has dots, which a path does not.
+        boolean ofTask = path.size() > 2 && path.getLast().contains(".");
+        var name = new JobAccess(engine.state(), turn.caller())
+                .name(String.join("/", path.subList(1, path.size() - (ofTask ? 1 : 0))));
         return ChronosAnswer.done(
-                path.size() == 2
-                        ? engine.commands().kill(turn, name)
-                        : engine.commands().killTask(name, path.get(2)));
+                ofTask
+                        ? engine.commands().killTask(name, path.getLast())
+                        : engine.commands().kill(turn, name));
     }
 
     /** Accepts the result that an asynchronous job of Chronos 2 reports. As in Chronos 3, it changes nothing. */

@@ -28,7 +28,7 @@ public record BatchWork(String text, List<Role> authorRoles, boolean admitted) {
     /** The batch framework's limit. A single task with more retries continues in a further batch job. */
     public static final int ATTEMPTS_MAX = 100;
 
-    private static final int ID_PREFIX_LENGTH_MAX = 55;
+    static final int ID_PREFIX_LENGTH_MAX = 55;
 
     /** Agents keep logs for as long. It removes the runs of a job that was deleted. */
     private static final String FORGET_AFTER = "7d";
@@ -41,7 +41,7 @@ public record BatchWork(String text, List<Role> authorRoles, boolean admitted) {
 
     /** Returns the ID of a run's batch job, which allows fewer characters than a name. The tag has eight. */
     public static String id(JobName job, String tag) {
-        var prefix = job.value().replaceAll("[^\\w-]", "_").replaceFirst("^(?=[_-])", "job");
+        var prefix = job.value().replaceAll("[^\\w/-]", "_").replaceFirst("^(?=[_-])", "job");
         return prefix.substring(0, Math.min(prefix.length(), ID_PREFIX_LENGTH_MAX)) + "-" + tag;
     }
 

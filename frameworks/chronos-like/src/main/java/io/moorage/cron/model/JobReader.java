@@ -48,7 +48,10 @@ public final class JobReader {
 
         var parents = new TreeSet<JobName>();
         for (var parent : job.texts("parents", JobLimits.PARENTS_MAX, JobLimits.NAME_LENGTH_MAX)) {
-            name(job, parent).ifPresent(parents::add);
+            // A job inherits the parents of a deleted one, which may have paths.
+            JobName.parse(parent)
+                    .orElseReport(refusal -> job.invalid("%s", refusal.message()))
+                    .ifPresent(parents::add);
         }
         if (parents.isEmpty()) {
             job.invalid("Field 'parents' must name at least one job.");
@@ -122,7 +125,7 @@ public final class JobReader {
             job.invalid("The job name is missing. Specify one, such as 'nightly'.");
             return Optional.empty();
         }
-        return JobName.parse(text).orElseReport(refusal -> job.invalid("%s", refusal.message()));
+        return JobName.parseChronos(text).orElseReport(refusal -> job.invalid("%s", refusal.message()));
     }
 
     private static Optional<Trigger> readSchedule(Cursor job, Instant now) {

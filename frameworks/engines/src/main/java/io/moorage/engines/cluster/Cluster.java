@@ -3,6 +3,7 @@ package io.moorage.engines.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.VolumeWriter;
+import io.moorage.api.WorkloadIds;
 import io.moorage.api.volume.VolumeUse;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
@@ -116,6 +117,16 @@ public record Cluster(
 
     /** Returns the name of an instance in the launch queue, which is also the key of its volume. */
     public String key(String component, int index) {
-        return id + "/" + component + "-" + index;
+        return keyPrefix(id) + component + "-" + index;
+    }
+
+    /** Returns the start of all keys of an engine. Those of {@code shop/ray} must not start with that of {@code shop}. */
+    public static String keyPrefix(String id) {
+        return WorkloadIds.flat(id) + "/";
+    }
+
+    /** Returns the ID of the engine that a key belongs to. */
+    static String idIn(String key) {
+        return WorkloadIds.ofFlat(key.substring(0, key.indexOf('/')));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
+import io.moorage.api.WorkloadIds;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engines.model.ClusterReader;
@@ -232,7 +233,8 @@ public final class Clusters implements VolumeOwner {
     }
 
     private Map<String, ComponentHistory> historiesOf(Cluster cluster) {
-        return new TreeMap<>(histories.all().subMap(cluster.id() + "/", cluster.id() + "/~"));
+        var prefix = Cluster.keyPrefix(cluster.id());
+        return new TreeMap<>(histories.all().subMap(prefix, prefix + "~"));
     }
 
     /** Returns whether a component is not tried again, at all or on some agent, until the next {@link #put}. */
@@ -245,11 +247,11 @@ public final class Clusters implements VolumeOwner {
     }
 
     public ComponentHistory history(String cluster, String component) {
-        return histories.get(cluster + "/" + component).orElse(ComponentHistory.NONE);
+        return histories.get(Cluster.keyPrefix(cluster) + component).orElse(ComponentHistory.NONE);
     }
 
     void updateHistory(String cluster, String component, UnaryOperator<ComponentHistory> change) {
-        histories.put(cluster + "/" + component, change.apply(history(cluster, component)));
+        histories.put(Cluster.keyPrefix(cluster) + component, change.apply(history(cluster, component)));
     }
 
     public Optional<HandOverHistory> handOvers(String cluster) {
@@ -378,6 +380,11 @@ public final class Clusters implements VolumeOwner {
         return find(workload)
                 .filter(cluster -> cluster.phase() == Cluster.Phase.ACTIVE)
                 .isPresent();
+    }
+
+    @Override
+    public Optional<String> workloadOf(String key) {
+        return VolumeOwner.super.workloadOf(key).map(WorkloadIds::ofFlat);
     }
 
     @Override

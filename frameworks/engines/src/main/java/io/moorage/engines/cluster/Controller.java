@@ -115,7 +115,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
     @Override
     public List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> places) {
         var cluster =
-                clusters.find(gang.id().substring(0, gang.id().indexOf('/'))).orElseThrow();
+                clusters.find(Cluster.idIn(gang.id())).orElseThrow();
         var tasks = new ArrayList<TaskInfo>();
         for (var place : places) {
             var member = place.member();
@@ -227,7 +227,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
                 .findFirst()
                 .equals(Optional.of(component.name()));
         return waiting.getOrDefault(cluster.id(), List.of()).stream()
-                .filter(id -> id.startsWith(cluster.id() + "/" + component.name() + "-")
+                .filter(id -> id.startsWith(Cluster.keyPrefix(cluster.id()) + component.name() + "-")
                         || (first && id.equals(Launches.minimumId(cluster))))
                 .findFirst()
                 .flatMap(placer::explain);

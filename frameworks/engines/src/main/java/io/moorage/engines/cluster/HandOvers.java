@@ -72,14 +72,14 @@ final class HandOvers {
         var tasks =
                 candidates(cluster, component).stream().map(Instance::taskId).toList();
         return new ElasticTasks(
-                cluster.id() + "/" + component.name(), tasks, Math.min(tasks.size(), surplus(cluster, component)));
+                Cluster.keyPrefix(cluster.id()) + component.name(), tasks, Math.min(tasks.size(), surplus(cluster, component)));
     }
 
     private ElasticTasks pinnedTasks(Cluster cluster, Component component) {
         var tasks = clusters.instances(cluster.id(), component.name()).stream()
                 .filter(Instance::pinned)
                 .map(Instance::taskId);
-        return new ElasticTasks(cluster.id() + "/" + component.name() + "/pinned", tasks.toList(), 0);
+        return new ElasticTasks(Cluster.keyPrefix(cluster.id()) + component.name() + "/pinned", tasks.toList(), 0);
     }
 
     void on(Turn turn, SchedulerEvent event) {

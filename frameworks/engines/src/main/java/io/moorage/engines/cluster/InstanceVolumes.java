@@ -48,7 +48,7 @@ record InstanceVolumes(Clusters clusters, Cluster cluster, Turn turn) {
     /** Such volumes may not be known here yet. */
     private boolean mayHaveNamedVolumes(Component component) {
         return !clusters.history(cluster.id(), component.name()).readyDigest().isEmpty()
-                && clusters.volumes().withPrefix(cluster.id() + "/").isEmpty();
+                && clusters.volumes().withPrefix(Cluster.keyPrefix(cluster.id())).isEmpty();
     }
 
     /** Starts to adopt the persistent volumes that no task uses. */
@@ -63,7 +63,7 @@ record InstanceVolumes(Clusters clusters, Cluster cluster, Turn turn) {
                 .collect(Collectors.toSet());
         for (var component : clusters.spec(cluster).components().values()) {
             mount(cluster, component).ifPresent(mount -> {
-                var prefix = cluster.id() + "/" + component.name() + "-";
+                var prefix = Cluster.keyPrefix(cluster.id()) + component.name() + "-";
                 for (var binding : clusters.volumes().withPrefix(prefix)) {
                     var index = binding.key().substring(prefix.length());
                     if (index.matches("[0-9]{1,9}") && !used.contains(binding.key())) {

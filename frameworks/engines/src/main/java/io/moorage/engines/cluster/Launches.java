@@ -17,7 +17,7 @@ record Launches(Clusters clusters, Cluster cluster, InstanceVolumes volumes) {
     private static final long GANG_CHARS_MAX = 4 * 1024 * 1024;
 
     static String minimumId(Cluster cluster) {
-        return cluster.id() + "/minimum";
+        return Cluster.keyPrefix(cluster.id()) + "minimum";
     }
 
     Gang single(Component component, int index) {

@@ -206,7 +206,7 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
 
     private void release(Set<String> volumesInUse) {
         var volumes = clusters.volumes();
-        var prefix = cluster.id() + "/";
+        var prefix = Cluster.keyPrefix(cluster.id());
         volumes.withPrefix(prefix).stream()
                 .map(VolumeBinding::key)
                 .filter(key -> !volumesInUse.contains(key))

@@ -9,6 +9,7 @@ import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.TaskMailbox;
 import io.moorage.api.TaskSettings;
 import io.moorage.api.TaskState;
+import io.moorage.api.WorkloadIds;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.DemandCodes;
 import io.moorage.engines.model.Variables;
@@ -55,7 +56,7 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         var command = Supervisor.command(spec.name(), component.program(), variables);
 
         var name = cluster.id() + "." + place.member().name();
-        var taskId = new TaskId(name + "." + turn.entropy().hex());
+        var taskId = new TaskId(WorkloadIds.flat(name) + "." + turn.entropy().hex());
         var launch = new Instance.Launch(
                 cluster.id(),
                 component.name(),

@@ -72,6 +72,7 @@ public final class WorkerEvictions {
     }
 
     private SortedMap<String, Count> all(Cluster cluster) {
-        return counts.all().subMap(cluster.id() + "/", cluster.id() + "/~");
+        var prefix = Cluster.keyPrefix(cluster.id());
+        return counts.all().subMap(prefix, prefix + "~");
     }
 }

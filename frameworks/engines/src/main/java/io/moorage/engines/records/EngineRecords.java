@@ -1,5 +1,6 @@
 package io.moorage.engines.records;
 
+import io.moorage.api.WorkloadIds;
 import io.moorage.workload.Entropy;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateTable;
@@ -55,24 +56,24 @@ public final class EngineRecords {
 
     /** Returns whether an engine has records, from which it can resume. */
     public boolean exist(String engine) {
-        return !below(engine + "/").isEmpty();
+        return !below(WorkloadIds.flat(engine) + "/").isEmpty();
     }
 
     /** Returns the size of all of an engine's records. */
     public long chars(String engine) {
-        return below(engine + "/").entrySet().stream()
+        return below(WorkloadIds.flat(engine) + "/").entrySet().stream()
                 .mapToLong(entry ->
                         entry.getKey().length() + entry.getValue().value().length())
                 .sum();
     }
 
     public Optional<String> get(String engine, String component, String key) {
-        return records.get(engine + "/" + component + "/" + key).map(Text::value);
+        return records.get(WorkloadIds.flat(engine) + "/" + component + "/" + key).map(Text::value);
     }
 
     /** Returns a modifiable copy of a component's records. */
     public Map<String, String> of(String engine, String component) {
-        var prefix = engine + "/" + component + "/";
+        var prefix = WorkloadIds.flat(engine) + "/" + component + "/";
         var found = new TreeMap<String, String>();
         below(prefix).forEach((key, text) -> found.put(key.substring(prefix.length()), text.value()));
         return found;
@@ -89,7 +90,7 @@ public final class EngineRecords {
         if (after.size() > RECORDS_MAX || chars > CHARS_MAX) {
             return false;
         }
-        var prefix = engine + "/" + component + "/";
+        var prefix = WorkloadIds.flat(engine) + "/" + component + "/";
         remove.forEach(key -> records.remove(prefix + key));
         put.forEach((key, value) -> records.put(prefix + key, new Text(value)));
         return true;
@@ -97,7 +98,7 @@ public final class EngineRecords {
 
     /** Deletes all that an engine has. The master then deletes its checkpoints. */
     public void delete(String engine) {
-        List.copyOf(below(engine + "/").keySet()).forEach(records::remove);
+        List.copyOf(below(WorkloadIds.flat(engine) + "/").keySet()).forEach(records::remove);
         leases.delete(engine);
         owner(engine).ifPresent(owner -> directories.remove(owner.directory()));
         owners.remove(engine);

@@ -3,6 +3,7 @@ package io.moorage.engines.records;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.WorkloadIds;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateTable;
 import java.time.Duration;
@@ -54,14 +55,14 @@ public final class Leases {
 
     /** Returns the lease of a component, unless it has expired. */
     public Optional<Lease> current(String engine, String component, Instant now) {
-        return leases.get(engine + "/" + component).filter(lease -> !hasExpired(lease, now));
+        return leases.get(key(engine, component)).filter(lease -> !hasExpired(lease, now));
     }
 
     /** Renews a task's lease. With {@code acquire}, the task may also take one that is free. Returns nothing if it does not lead. */
     public Optional<Lease> hold(String engine, String component, TaskId task, boolean acquire, Instant now) {
         var current = current(engine, component, now);
         if (current.isEmpty() && acquire) {
-            var previous = leases.get(engine + "/" + component);
+            var previous = leases.get(key(engine, component));
             previous.ifPresent(lease -> renewals.remove(lease.holder()));
             current = Optional.of(new Lease(engine, task, 0, Map.of()));
             put(component, current.get());
@@ -72,7 +73,11 @@ public final class Leases {
     }
 
     public void put(String component, Lease lease) {
-        leases.put(lease.engine() + "/" + component, lease);
+        leases.put(key(lease.engine(), component), lease);
+    }
+
+    private static String key(String engine, String component) {
+        return WorkloadIds.flat(engine) + "/" + component;
     }
 
     /** Frees the lease of a task at once if its agent reports that it has exited. A lost task may still run. */

@@ -144,7 +144,7 @@ public record PoolSpec(
     }
 
     private String idPrefix(PoolType type) {
-        return id().substring(0, Math.min(id().length(), ID_PREFIX_LENGTH_MAX)) + "-"
+        return id().substring(0, Math.min(id().length(), ID_PREFIX_LENGTH_MAX)).replace('/', '-') + "-"
                 + type.name().replace('.', '-') + "-";
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.service.model;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.moorage.api.WorkloadIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public record AppId(@JsonValue String value) implements Comparable<AppId> {
         }
         for (var segment : path.substring(1).split("/", -1)) {
             for (var label : segment.split("\\.", -1)) {
-                if (!legalLabel(label)) {
+                if (!WorkloadIds.isName(label)) {
                     return "segment '%s' must consist of lowercase letters, digits, dots and inner dashes"
                             .formatted(segment);
                 }
@@ -81,13 +82,6 @@ public record AppId(@JsonValue String value) implements Comparable<AppId> {
             }
         }
         return "/" + String.join("/", kept);
-    }
-
-    private static boolean legalLabel(String label) {
-        if (label.isEmpty() || label.startsWith("-") || label.endsWith("-")) {
-            return false;
-        }
-        return label.chars().allMatch(c -> (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-');
     }
 
     /** Returns the instance ID with which one of our task IDs begins. */

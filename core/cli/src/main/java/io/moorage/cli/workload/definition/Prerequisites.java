@@ -53,7 +53,13 @@ public final class Prerequisites {
             if (kind.equals(dependent.kindName()) || (kind.isEmpty() && !found.isEmpty())) {
                 return found;
             }
-            named = named.stream().filter(other -> !other.hasPathId()).toList();
+            named = Stream.concat(Stream.of(id), servicePaths(dependent, id).stream())
+                    .map(path -> byId.getOrDefault(relative(path), List.of()).stream()
+                            .filter(other -> !other.hasPathId())
+                            .toList())
+                    .filter(others -> !others.isEmpty())
+                    .findFirst()
+                    .orElse(List.of());
         }
         if (colon >= 0) {
             return named.stream()

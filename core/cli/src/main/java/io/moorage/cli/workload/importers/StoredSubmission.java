@@ -53,8 +53,8 @@ final class StoredSubmission implements Submission {
     private void send(boolean dryRun) {
         var definition = request.definition();
         var what = "Cannot store the definition in '%s'.".formatted(definition.file());
-        if (id.isEmpty() || id.contains("/")) {
-            throw FailedException.refused(what, "It needs an 'id' without slashes.", "Fix the file and retry.");
+        if (id.isEmpty()) {
+            throw FailedException.refused(what, "It needs an 'id'.", "Fix the file and retry.");
         }
         var answer = master.put(
                 BatchRun.ROOT + "/_stored/" + MasterClient.query(id) + (dryRun ? "?dryRun=true" : ""),

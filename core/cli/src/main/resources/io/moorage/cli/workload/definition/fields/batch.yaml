@@ -1,5 +1,5 @@
 kind: "The kind of workload: batch, also for a workflow."
-id: "The required name: 1 to 64 ASCII letters, digits, dashes and underscores, starting with a letter or digit."
+id: "The required name: 1 to 64 ASCII letters, digits, dashes and underscores, starting with a letter or digit. It can also be a path such as shop/nightly."
 command: "The shell command for each index, required unless tasks or args is set. It gets MOORAGE_JOB, MOORAGE_INDEX, MOORAGE_COUNT, MOORAGE_TRY and MOORAGE_TASK_ID."
 tasks: "A list of 1 to 10,000 shell commands, one for each task. Replaces command, array and matrix."
 args: "Up to 1,024 arguments for the image's entry point, instead of a command; [] runs the image as it is. Workflows and reuse do not support it."

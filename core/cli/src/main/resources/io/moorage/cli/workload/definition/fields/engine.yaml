@@ -1,5 +1,5 @@
 kind: "The kind of workload: engine."
-id: "The engine's name."
+id: "The engine's name, or a path such as shop/ray."
 role: "The role of all components. An engine that has volumes and no role runs in the role stateful."
 template: "One of ray, flink, hadoop, slurm and dask, or a template as an object. The engine keeps its copy of the template until you run the definition again."
 name: "The name under which the engine is installed. The default is the template's name, or else engine."

@@ -1,5 +1,5 @@
 kind: "Must be 'pool'."
-id: "The pool's name, a DNS label that starts with a letter. Required."
+id: "The pool's name, or a path such as shop/gpu, which starts with a letter. Required."
 provider: "The provider that starts the machines, such as 'local', 'command', 'ec2' or 'gce'. Required, and fixed while the pool has machines."
 role: "The role that owns the pool's secrets; it does not limit who uses the machines. The default is '*', which a pool with secrets cannot use."
 settings: "Up to 64 settings of the provider. While the pool has machines, changing its settings, secrets or role needs --force."

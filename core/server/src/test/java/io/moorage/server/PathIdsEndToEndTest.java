@@ -1,0 +1,59 @@
+package io.moorage.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The everyday commands for workloads with IDs such as {@code shop/nightly}, on a real master and agent. */
+@Tag("system")
+class PathIdsEndToEndTest {
+    private static final String DEFINITION = "{moorage: 1, cpus: 0.1, mem: 32MiB, %s}";
+
+    @Test
+    void shouldRunInspectAndRemoveEachKind() throws Exception {
+        try (var cluster = new LocalCluster("batch", "chronos-like", "engines").start()) {
+            run(cluster, "kind: job, id: shop/sweep, array: 2, outputs: out, command: 'echo $MOORAGE_JOB | tee out'");
+            run(cluster, "kind: job, id: shop/nightly, schedule: '@yearly', command: 'echo $MOORAGE_JOB'");
+            run(cluster, "kind: engine, id: shop/toy, template: {components: {head: {command: 'echo $CLUSTER_ID; sleep 600'}}}");
+            moor(cluster, "jobs", "shop/nightly", "--now");
+            cluster.await(
+                    "the run has succeeded",
+                    () -> cluster.api()
+                                    .get("/v1/scheduler/job/shop%2Fnightly")
+                                    .path("successCount")
+                                    .asInt()
+                            == 1);
+
+            var saved = cluster.home().resolve("saved");
+            moor(cluster, "batch", "outputs", "shop/sweep", "--to", saved.toString());
+            assertThat(saved.resolve("1/out")).hasContent("shop/sweep");
+            assertThat(moor(cluster, "batch", "status", "shop/sweep")).contains("succeeded");
+            assertThat(moor(cluster, "batch", "run", "--id=shop/once", "--cpus=0.1", "--", "echo", "ran"))
+                    .isEqualTo("ran\n");
+            assertThat(moor(cluster, "describe", "nightly")).contains("shop/nightly");
+            for (var id : new String[] {"shop/sweep", "shop/nightly", "shop/toy"}) {
+                assertThat(moor(cluster, "ps")).contains(id);
+                assertThat(moor(cluster, "describe", id)).contains(id);
+                assertThat(moor(cluster, "explain", id)).contains(id);
+                assertThat(moor(cluster, "logs", id)).contains(id + "\n");
+                moor(cluster, "rm", id);
+                cluster.await(id + " is gone", () -> !moor(cluster, "ps").contains(id));
+            }
+        }
+    }
+
+    private static void run(LocalCluster cluster, String fields) throws Exception {
+        var file = Files.writeString(cluster.home().resolve("workload.yaml"), DEFINITION.formatted(fields));
+        moor(cluster, "run", file.toString());
+    }
+
+    private static String moor(LocalCluster cluster, String... arguments) {
+        var result = Terminal.at(cluster).run(arguments);
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+        return result.output();
+    }
+}
