@@ -100,8 +100,8 @@ class AnswersTest {
         refused(404, "Job 'none' does not exist.", send("DELETE", "/none", ""));
         refused(404, "Job 'none' does not exist.", send("GET", "/none/results", ""));
         refused(404, "Job 'none' does not exist.", send("POST", "/none/retry", ""));
-        refused(404, "No such endpoint", send("GET", "/sweep/else", ""));
-        refused(404, "No such endpoint", send("GET", "/sweep/results/0", ""));
+        refused(404, "No such endpoint", send("GET", "/sweep/runs", ""));
+        refused(404, "'sweep/results/0'", send("GET", "/sweep/results/0", ""));
         refused(405, "use GET or POST", send("PUT", "", JOB));
         refused(405, "use GET, PUT or DELETE", send("POST", "/sweep", JOB));
         refused(409, "only the steps of a workflow can be corrected", send("PUT", "/sweep", JOB));

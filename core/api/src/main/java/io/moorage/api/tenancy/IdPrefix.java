@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 /**
  * A name that is reserved for the workloads of a role and its descendants.
  *
- * @param path an absolute path such as {@code /shop/red}, which covers the paths at and below it, and the flat IDs that
- *     start with {@code shop-red} up to a character other than a letter or digit
+ * @param path an absolute path such as {@code /shop/red}, which covers the paths at and below it, and the other IDs that
+ *     start with {@code shop-red} or {@code shop/red} up to a character other than a letter or digit
  */
 @Experimental
 public record IdPrefix(String path, Role role) {

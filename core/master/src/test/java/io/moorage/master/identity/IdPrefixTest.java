@@ -34,6 +34,9 @@ class IdPrefixTest {
         "red, /bored, false",
         "red, red, true",
         "red, red-ci, true",
+        "red, red/nightly, true",
+        "red, redis/nightly, false",
+        "red, blue/red, false",
         "red, RED_ci, true",
         "red, red ci, true",
         "red, redis, false",
@@ -43,6 +46,8 @@ class IdPrefixTest {
         "/shop/red, /shop/blue, false",
         "/shop/red, /shop/db-red, true",
         "/shop/red, shop-red-ci, true",
+        "/shop/red, shop/red/ci, true",
+        "/shop/red, shop/ci, false",
         "/shop/red, shop-ci, false"
     })
     void shouldReserveWholeSegmentsAndTheirDnsNames(String prefix, String id, boolean reserved) {

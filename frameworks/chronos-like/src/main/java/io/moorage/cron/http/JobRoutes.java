@@ -113,7 +113,11 @@ final class JobRoutes {
             return Answer.json(200, StatJson.write(job, state.history(job.name())));
         }
         // Only jobs in Chronos' syntax report progress, and a job itself takes no POST.
-        boolean ofJob = !call.method().equals("POST") && JobName.parse(name).toOptional().isPresent();
+        boolean ofJob = !call.method().equals("POST")
+                && JobName.parse(name)
+                        .toOptional()
+                        .flatMap(known -> state.job(turn.caller(), known))
+                        .isPresent();
         if (!ofJob && path.size() == 4 && path.get(1).equals("task") && path.get(3).equals("progress")) {
             return runs.progress(call, access.job(path.get(0)), path.get(2));
         }
