@@ -41,7 +41,7 @@ class PathIdsTest extends CronScenario {
     @ParameterizedTest
     @CsvSource({"shop/nightly", "a/task/b/progress"})
     void shouldServeAPathThroughChronosRoutes(String id) {
-        apply(id, "'@daily'");
+        apply(id, "'0 3 * * *'");
 
         assertThat(host.get("/v1/scheduler/jobs").at("/0/name").asText()).isEqualTo(id);
         assertThat(List.of("jobs/summary", "graph/dot", "job/" + id, "job/stat/" + id))

@@ -30,18 +30,18 @@ class PathIdsTest {
     }
 
     @Test
-    void shouldKeepPersistentVolumesWhenTheEngineNamedLikeTheGroupIsPurged() {
-        engines.start("");
-        var older = "{'id': 'c/d', 'template': %s, 'volume': 10}".formatted(EngineHost.TEMPLATE);
-        assertThat(host.request("POST", EngineHost.PATH, older).status()).isEqualTo(201);
-        engines.converge();
+    void shouldKeepAllStateWhenTheEngineNamedLikeTheGroupIsPurged() {
+        run("c/d", TOY);
+        var before = host.committed().keySet().stream()
+                .filter(key -> key.contains("c~d") || key.contains("c/d"))
+                .toList();
+        run("c", TOY);
 
         purgeC();
 
         assertThat(host.live()).hasSize(3).allMatch(task -> task.info().name().startsWith("c/d."));
-        assertThat(host.request("DELETE", EngineHost.PATH + "/c/d?purge=true", "").status())
-                .as("its own data must be confirmed")
-                .isEqualTo(409);
+        assertThat(before).anyMatch(key -> key.startsWith("component/"));
+        assertThat(host.committed().keySet()).containsAll(before);
     }
 
     @Test
