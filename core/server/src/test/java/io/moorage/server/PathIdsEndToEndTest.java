@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
 import io.moorage.testing.LocalCluster;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,8 @@ class PathIdsEndToEndTest {
             assertThat(moor(cluster, "batch", "status", "shop/sweep")).contains("succeeded");
             assertThat(moor(cluster, "batch", "run", "--id=shop/once", "--cpus=0.1", "--", "echo", "ran"))
                     .isEqualTo("ran\n");
+            assertThat(python(cluster)).isEqualTo("succeeded shop/py\n");
+            assertThat(explainOversizedEngine(cluster, "shop/big")).isEqualTo(explainOversizedEngine(cluster, "big"));
             assertThat(moor(cluster, "describe", "nightly")).contains("shop/nightly");
             for (var id : new String[] {"shop/sweep", "shop/nightly", "shop/toy"}) {
                 assertThat(moor(cluster, "ps")).contains(id);
@@ -44,6 +48,35 @@ class PathIdsEndToEndTest {
                 cluster.await(id + " is gone", () -> !moor(cluster, "ps").contains(id));
             }
         }
+    }
+
+    private static String python(LocalCluster cluster) throws Exception {
+        var script = """
+                import moorage, sys
+                job = moorage.Client(sys.argv[1]).submit('echo $MOORAGE_JOB', id='shop/py', cpus=0.1, mem=32)
+                print(job.wait().state, *job.logs(), end='')
+                job.cancel()
+                """;
+        var builder = new ProcessBuilder("python3", "-B", "-c", script, cluster.url()).redirectErrorStream(true);
+        builder.environment().putAll(cluster.environment());
+        builder.environment().put("PYTHONPATH", "../../distribution/python/src");
+        return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the first cause, which the master finds by the ID of the engine's demand. */
+    private static String explainOversizedEngine(LocalCluster cluster, String id) throws Exception {
+        var file = Files.writeString(
+                cluster.home().resolve("big.yaml"),
+                "{moorage: 1, kind: engine, id: %s, cpus: 9999, template: {components: {head: {command: x}}}}"
+                        .formatted(id));
+        Terminal.at(cluster).run("run", file.toString(), "--detach");
+        return cluster.awaitPresent(
+                id + " lacks CPUs",
+                () -> Optional.of(cluster.api()
+                                .get("/moorage/v1/explain/workloads/engine/" + id)
+                                .at("/causes/0/message")
+                                .asText())
+                        .filter(message -> message.contains("999")));
     }
 
     private static void run(LocalCluster cluster, String fields) throws Exception {

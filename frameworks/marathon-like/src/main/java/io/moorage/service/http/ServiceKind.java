@@ -3,7 +3,6 @@ package io.moorage.service.http;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
-import io.moorage.api.WorkloadIds;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.volume.DataLoss;
 import io.moorage.framework.http.Routes;
@@ -19,7 +18,6 @@ import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.EntryPort;
 import io.moorage.service.report.ProxyRoutes;
 import io.moorage.workload.Turn;
-import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
@@ -266,13 +264,7 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
 
     @Override
     public String readId(Cursor definition) {
-        var id = absolute(definition.requiredText("id", AppId.LENGTH_MAX));
-        // Only Marathon's syntax resolves such segments.
-        if (FieldTable.selects(definition.node())
-                && AppId.parse(id).filter(read -> !read.value().equals(id)).isPresent()) {
-            definition.invalidAt("id", "%s", WorkloadIds.AMBIGUOUS_SEGMENT);
-        }
-        return id;
+        return absolute(definition.requiredText("id", AppId.LENGTH_MAX));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.moorage.api.GroupMemberKind;
 import io.moorage.api.Role;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.VolumeMount;
+import io.moorage.api.WorkloadIds;
 import io.moorage.service.model.AddressVariables;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
@@ -94,6 +95,11 @@ public final class ServiceReader {
         var id = AppId.parse(service.text("id"));
         if (id.isEmpty()) {
             service.invalid("id", "Invalid ID: %s.", AppId.problem(service.text("id")));
+            return Optional.empty();
+        }
+        // Only Marathon's syntax resolves such segments.
+        if (!id.get().value().equals(service.text("id").replaceFirst("^/?", "/"))) {
+            service.invalid("id", "%s", WorkloadIds.AMBIGUOUS_SEGMENT);
             return Optional.empty();
         }
         var reader = new ServiceReader(service, id.get());
