@@ -4,7 +4,6 @@ import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
-import { unifiedMergeView } from '@codemirror/merge';
 import { searchKeymap } from '@codemirror/search';
 import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
@@ -31,16 +30,14 @@ function createView(parent: Element, label: string, doc: string, more: Extension
   return new EditorView({ parent, doc, extensions });
 }
 
-/** A definition as read-only YAML, shown as a diff if there is an earlier one. */
-export function CodeView({ label, value, before }: { label: string; value: unknown; before?: unknown }) {
+/** A definition as read-only YAML. */
+export function CodeView({ label, value }: { label: string; value: unknown }) {
   const text = useMemo(() => toYaml(value).replace(/\n$/, ''), [value]);
-  const original = useMemo(() => (before === undefined ? undefined : toYaml(before).replace(/\n$/, '')), [before]);
   const parent = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    const diff = original === undefined ? [] : unifiedMergeView({ original, mergeControls: false, collapseUnchanged: { margin: 3 } });
-    const view = createView(parent.current!, label, text, [EditorState.readOnly.of(true), diff]);
+    const view = createView(parent.current!, label, text, EditorState.readOnly.of(true));
     return () => view.destroy();
-  }, [label, text, original]);
+  }, [label, text]);
   return <div ref={parent} class="code-view" />;
 }
 

@@ -1,7 +1,7 @@
 import { Notice } from '../components';
 import { readText } from '../definitions/reader';
 import { toEditableText } from '../definitions/writer';
-import { CodeView } from './code';
+import { Changes } from './changes';
 import { type Stored, syntaxOf } from './definitions';
 import type { Draft } from './drafts';
 import { merge } from './json';
@@ -38,7 +38,7 @@ export function Conflict({ kind, base, text, onResolve }: Props) {
           <strong>This definition was changed while you were editing it.</strong> Your edit has not been applied. Merging keeps the changes
           below, except in fields and lists that you also changed. You can review the result.
         </p>
-        <CodeView label="Concurrent changes" before={base.definition} value={latest.definition} />
+        <Changes label="Concurrent changes" before={base.definition} after={latest.definition} />
         <div class="row">
           <button type="button" class="primary" disabled={!theirs} onClick={mergeEdit}>
             Merge with my edit

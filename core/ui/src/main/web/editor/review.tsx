@@ -1,5 +1,6 @@
 import { FormDialog, useOverride } from '../components';
 import { ApiError } from '../data/http';
+import { Changes } from './changes';
 import { CodeView } from './code';
 import type { Stored } from './definitions';
 import type { Accepted } from './validation';
@@ -16,6 +17,7 @@ interface Props {
 export function ReviewDialog({ base, accepted: { syntax, definition, preview }, onApplied, onConflict, onClose }: Props) {
   const override = useOverride();
   const id = preview.id ?? String(preview.definition[syntax.idField]);
+  const before = preview.before ?? base?.definition;
   const apply = async () => {
     try {
       await override.attempt((force) => syntax.write(definition, { base, force }));
@@ -36,7 +38,7 @@ export function ReviewDialog({ base, accepted: { syntax, definition, preview }, 
       <p class="muted">
         {base ? 'These are the differences from the current definition.' : `This is the complete definition${syntax.showsDefaults ? ', including defaults' : ''}.`}
       </p>
-      <CodeView label="Changes" value={preview.definition} before={preview.before ?? base?.definition} />
+      {before ? <Changes label="Changes" before={before} after={preview.definition} /> : <CodeView label="Changes" value={preview.definition} />}
       {preview.warnings?.map((warning) => <p key={warning}>{warning}</p>)}
       {!!preview.corrected?.length && <p>Corrected steps: {preview.corrected.join(', ')}. The steps that depend on them lose their results.</p>}
       {override.checkbox}

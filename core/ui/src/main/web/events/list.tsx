@@ -1,6 +1,6 @@
 import { type Column, PageHeader, QuerySelect, ServerTable, severityColumn } from '../components';
 import type { Query } from '../data/http';
-import { formatTime, shortenIds } from '../format';
+import { formatTime } from '../format';
 import type { ChangeRow, Subject } from '../schema';
 import { subjectHref } from '../shell/links';
 import { useQuery } from '../shell/router';
@@ -11,7 +11,7 @@ export const eventKey = ({ at, message }: ChangeRow): string => `${at} ${message
 
 export const EventLink = ({ event }: { event: ChangeRow }) => (
   <a class="quiet" href={subjectHref(event.subject)}>
-    {shortenIds(event.message)}
+    {event.message}
   </a>
 );
 

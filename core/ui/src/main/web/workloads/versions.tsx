@@ -1,10 +1,10 @@
 /** The versions of a workload of any kind, their differences, and rollbacks. */
 import { useState } from 'preact/hooks';
-import { Badge, ClientTable, type Column, Dialog, DialogButton, Empty, Field, FormDialog, Loaded, StatusBadge, Time } from '../components';
+import { Badge, ClientTable, type Column, Dialog, DialogButton, Field, FormDialog, Loaded, StatusBadge, Time } from '../components';
 import { withQuery } from '../data/http';
 import { useRights } from '../data/rights';
 import { useData } from '../data/use-data';
-import { pretty } from '../editor/json';
+import { Changes } from '../editor/changes';
 import { CodeView } from '../editor/view';
 import { formatTime, localizeTimes, shortenIds } from '../format';
 import type { WorkloadDiff, WorkloadVersions } from '../schema';
@@ -25,11 +25,11 @@ const useMayRollBack = (path: string) => !!useActions(path).data?.actions.some((
 const nameOf = (version: string): string => (/^\d{4}-\d\d-\d\dT/.test(version) ? formatTime(version) : version);
 
 /** With `keepCount`, the number of instances is not a difference. A version compared with itself is shown whole. */
-function Changes({ path, from, to, keepCount }: { path: string; from: string; to: string; keepCount?: boolean }) {
-  const compare = ({ before, after }: WorkloadDiff) => {
+function VersionChanges({ path, from, to, keepCount }: { path: string; from: string; to: string; keepCount?: boolean }) {
+  const compare = ({ before, after, changed }: WorkloadDiff) => {
     const value = keepCount ? { ...after, instances: before.instances, scaling: before.scaling } : after;
     if (from === to) return <CodeView label="Changes" value={value} />;
-    return pretty(value) === pretty(before) ? <Empty>The definitions are identical.</Empty> : <CodeView label="Changes" before={before} value={value} />;
+    return <Changes label="Changes" before={before} after={value} changed={keepCount ? undefined : changed} />;
   };
   return <Loaded result={useData<WorkloadDiff>(withQuery(path, { view: 'diff', from, to }), { intervalMillis: Infinity })}>{compare}</Loaded>;
 }
@@ -45,7 +45,7 @@ function CompareDialog({ path, version, versions, onClose }: { path: string; ver
           ))}
         </select>
       </Field>
-      <Changes path={path} from={other} to={version} />
+      <VersionChanges path={path} from={other} to={version} />
     </Dialog>
   );
 }
@@ -65,7 +65,7 @@ function RollbackDialog({ noun, path, version, onClose }: Target & { version: st
   return (
     <FormDialog wide danger title={`Roll back to ${nameOf(target)}`} submit={`Roll back ${noun}`} onSubmit={() => runAction(path, 'rollback', { to: target })} onClose={onClose}>
       <p>This restores that definition, keeps the number of instances, and overrides any change in progress.</p>
-      <Changes path={path} from="0" to={target} keepCount />
+      <VersionChanges path={path} from="0" to={target} keepCount />
     </FormDialog>
   );
 }
@@ -104,7 +104,7 @@ export function VersionTable({ kind, noun, path }: Target & { kind: string }) {
     { id: 'version', title: 'Version', value: ({ version }) => version, cell: ({ version }) => [nameOf(version), ' ', version === versions[0] && <Badge tone="info">current</Badge>] },
     { id: 'at', title: 'Created', cell: ({ at }) => <Time iso={at} /> },
     { id: 'author', title: 'By', value: ({ author }) => author },
-    { id: 'changed', title: 'Changed fields', value: ({ version, changed }) => changed.join(', ') || (version === versions.at(-1) ? 'Oldest version' : 'None') },
+    { id: 'changed', title: 'Changed fields', value: ({ summary }) => summary },
     {
       id: 'outcome',
       title: 'Outcome',

@@ -336,7 +336,7 @@ class ReadingVerbsTest {
     }
 
     @Test
-    void shouldShowEventsOneALine() throws IOException {
+    void shouldShowEventsWithoutSentencesOnlyAsJson() throws IOException {
         // given
         master.answer(
                 "GET /moorage/v1/events",
@@ -349,9 +349,7 @@ class ReadingVerbsTest {
         var json = terminal.run("events", "-o", "json").output().lines().toList();
 
         // then
-        assertThat(result.output().lines())
-                .containsExactly(
-                        "2026-11-22T12:00:00Z~ info     Task updated.", "2026-11-22T12:00:00Z~ info     Message.");
+        assertThat(result.errors()).contains("Upgrade the masters, or use '-o json'.");
         assertThat(json.getFirst()).isEqualTo("{\"id\":\"7\",\"type\":\"TASK_UPDATED\",\"data\":{\"taskId\":\"t\"}}");
         assertThat(json.getLast()).contains("\"id\":\"8\"", "\"data\":\"plain\"");
     }

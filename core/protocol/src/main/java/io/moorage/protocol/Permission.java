@@ -14,6 +14,9 @@ public enum Permission {
 
     /** Any valid token. The handler shows only what the caller may see. */
     READ(Scheme.NATIVE),
+
+    /** The same, for a read whose input needs a body. The handler changes nothing, so the request is not audited. */
+    COMPUTE(Scheme.NATIVE),
     /** A token that is not read-only. The command, or else the handler, is authorized for the object that it changes. */
     WRITE(Scheme.NATIVE),
     /** Any valid token, even a read-only one. The handler changes nothing but that token. */

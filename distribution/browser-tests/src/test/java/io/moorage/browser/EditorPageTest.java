@@ -91,8 +91,7 @@ class EditorPageTest extends DetailPageTest {
     void shouldNotOverwriteAChangeThatArrivesDuringTheReview() throws IOException {
         edit("shared");
         button("Review").click();
-        assertThat(dialog().locator(".cm-deletedChunk").first()).containsText("sleep 3600");
-        assertThat(dialog().locator(".cm-changedLine").first()).containsText("sleep 7200");
+        assertThat(dialog().locator(".changes")).containsText("~ cmd: \"sleep 3600\" -> \"sleep 7200\"");
         up.api().put("/v2/apps/shared", json("{'labels':{'owner':'MARKUP'}}"));
 
         submit("Apply changes");

@@ -37,7 +37,7 @@ class ServicePageTest extends DetailPageTest {
 
         tab("History").click();
         buttonIn(row("healthChecks"), "Changes").click();
-        assertThat(dialog().locator(".cm-changedLine").first()).containsText("healthChecks");
+        assertThat(dialog().locator(".changes")).containsText("+ healthChecks");
         assertNoMarkupRendered();
         page.getByLabel("Compare with")
                 .selectOption(up.services().app("/web").path("version").asText());

@@ -85,8 +85,10 @@ class EventStreamTest {
         }
         try (var socket = open("?describe=true", "last-event-id: " + position + "\r\n")) {
             var turn = new JsonObject(next(lines(socket), "data: "));
-            assertThat(turn.getJsonArray("notices")).hasSameSizeAs(turn.getJsonArray("changes"));
-            assertThat(turn.getJsonArray("notices").encode()).contains("Agent 'host-1' joined the cluster.");
+            var notice = turn.getJsonArray("notices").getJsonObject(0);
+            assertThat(notice.getString("message")).isEqualTo("Agent 'host-1' joined the cluster.");
+            assertThat(notice.getInstant("at")).isNotNull();
+            assertThat(notice.getBoolean("estimated")).isFalse();
         }
         try (var socket = open("last-event-id: 999-1\r\n")) {
             assertThat(next(lines(socket), "event: ")).isEqualTo("reset");

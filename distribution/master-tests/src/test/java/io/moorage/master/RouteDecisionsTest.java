@@ -7,9 +7,11 @@ import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.cluster.RelayMark;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
+import io.moorage.protocol.api.WorkloadApi;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,6 +125,23 @@ class RouteDecisionsTest {
         assertThat(undecided).isEmpty();
     }
 
+    @Test
+    void shouldCompareDefinitionsForAReaderWithoutAuditingThem() throws IOException {
+        var reader = bearerOf("'readOnly':true");
+        var path = WorkloadApi.COMPARE_DEFINITIONS.path();
+
+        var answer = reader.ask("POST", path, "{\"before\":{\"mem\":1},\"after\":{\"mem\":2}}");
+
+        assertThat(answer.body())
+                .contains("\"lines\":[\"~ mem: 1 -> 2\"]", "{\"field\":\"mem\",\"before\":1,\"after\":2}");
+        assertThat(reader.ask("POST", path, "{\"before\":1,\"after\":{}}").statusCode())
+                .isEqualTo(400);
+        assertThat(reader.ask("POST", path, " ".repeat(WorkloadApi.COMPARISON_BYTES_MAX + 1))
+                        .statusCode())
+                .isEqualTo(413);
+        assertThat(Files.readString(data.resolve("audit.log"))).doesNotContain(path);
+    }
+
     /** Returns the permission of a documented path that this master does not mount itself. */
     private static @Nullable Permission unmounted(String path) {
         if (path.startsWith("/peer/plugins/")) {
@@ -155,7 +174,7 @@ class RouteDecisionsTest {
                 case MASTER -> status == 403;
                 case MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS, MANAGE_RULES ->
                     status == (who.equals(nobody) ? 401 : 403);
-                case READ, METRICS, AGENT_METRICS, OWN_TOKEN -> (status == 401) == who.equals(nobody);
+                case READ, COMPUTE, METRICS, AGENT_METRICS, OWN_TOKEN -> (status == 401) == who.equals(nobody);
                 case PLUGIN ->
                     who.equals(nobody)
                             ? status == 401

@@ -10,13 +10,17 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.ControlCharacters;
+import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.SingleTask;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,6 +34,7 @@ public final class EventsVerb extends AskingVerb {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     private static final String PATH = "/moorage/v1/events";
+    private static final String CHANGES = "/moorage/v1/lists/changes?limit=500";
     private static final String STATE = "/moorage/v1/state?partial=true&omitTasks=true";
     private static final String RESET = "reset";
     private static final Duration LONG = Duration.ofMinutes(1);
@@ -77,8 +82,9 @@ public final class EventsVerb extends AskingVerb {
 
     /** The stream has no events of workloads, so this polls the list of changes. */
     private void printOwned(MasterClient master, String owner) throws InterruptedException {
-        var history = new ChangeHistory(master);
-        var changes = history.ofOwner(owner);
+        Supplier<List<JsonNode>> read = () -> recentChanges(
+                master, "&owner=" + MasterClient.query(owner), "Cannot list the events of '%s'.".formatted(owner));
+        var changes = read.get();
         if (!follow) {
             changes.forEach(this::printChange);
             return;
@@ -87,14 +93,51 @@ public final class EventsVerb extends AskingVerb {
         while (!invocation().out().checkError()) {
             var known = Set.copyOf(changes);
             Thread.sleep(POLL_INTERVAL);
-            changes = outage.bridge(() -> history.ofOwner(owner));
+            changes = outage.bridge(read);
             changes.stream().filter(change -> !known.contains(change)).forEach(this::printChange);
         }
     }
 
+    /** Returns the latest changes, the oldest first. */
+    private static List<JsonNode> recentChanges(MasterClient master, String filter, String failure) {
+        var answer = master.get(CHANGES + filter).orFail(failure, "List the workloads with 'moor ps'.");
+        return Json.elements(answer.json().path("items")).reversed();
+    }
+
     private void printChange(JsonNode change) {
-        ChangeHistory.line(change).ifPresent(line -> say(line.text()));
+        printNotice(change);
         answerLine(change);
+    }
+
+    private void printNotice(JsonNode notice) {
+        say("%s%s %-7s  %s"
+                .formatted(
+                        Words.instant(notice.path("at").asText())
+                                .orElseGet(this::now)
+                                .truncatedTo(ChronoUnit.SECONDS),
+                        notice.path("estimated").asBoolean() ? "~" : " ",
+                        notice.path("status").asText(),
+                        ControlCharacters.escapeLine(notice.path("message").asText())));
+    }
+
+    private void print(EventStream.Event event) {
+        if (json()) {
+            printJson(event);
+        } else if (event.type().equals(RESET)) {
+            if (!lastId.isEmpty()) { // The first stream starts with a reset.
+                printNotice(Json.object()
+                        .put("status", "warning")
+                        .put("message", "The event stream restarted; some events may be missing."));
+            }
+        } else if (event.json().has("notices")) {
+            event.json().path("notices").forEach(this::printNotice);
+        } else {
+            throw FailedException.refused(
+                    "Cannot show the events.",
+                    "The master does not describe them.",
+                    "Upgrade the masters, or use '-o json'.");
+        }
+        lastId = event.id();
     }
 
     /** Resumes a broken stream after its last event. A master that cannot continue there sends a reset. */
@@ -103,8 +146,7 @@ public final class EventsVerb extends AskingVerb {
         var events = master.events(path());
         while (true) {
             try (var stream = events) {
-                var state = json() ? Json.object() : outage.bridge(() -> state(master));
-                if (!printUntilEnd(stream, new EventDescriber(state))) {
+                if (!printUntilEnd(stream)) {
                     return;
                 }
             }
@@ -114,26 +156,13 @@ public final class EventsVerb extends AskingVerb {
     }
 
     private String path() {
-        return json() ? PATH : PATH + "?describe=true";
-    }
-
-    private static JsonNode state(MasterClient master) {
-        return master.get(STATE).json();
+        return json() ? PATH : PATH + "?describe=true&all=" + all;
     }
 
     /** Returns false if standard output was closed. */
-    private boolean printUntilEnd(EventStream events, EventDescriber describer) throws InterruptedException {
+    private boolean printUntilEnd(EventStream events) throws InterruptedException {
         while (!events.over()) {
-            events.next(LONG).ifPresent(event -> {
-                if (json()) {
-                    printJson(event);
-                } else if (!lastId.isEmpty() || !event.type().equals(RESET)) { // The first stream starts with a reset.
-                    describer.describe(event).stream()
-                            .filter(change -> all || !change.bookkeeping())
-                            .forEach(change -> say(new EventLine(now(), false, change.notice()).text()));
-                }
-                lastId = event.id();
-            });
+            events.next(LONG).ifPresent(this::print);
             if (invocation().out().checkError()) {
                 return false;
             }
@@ -142,22 +171,13 @@ public final class EventsVerb extends AskingVerb {
     }
 
     private void printPast(MasterClient master) throws InterruptedException {
-        JsonNode state = state(master);
-        var events = replay(master, state);
-        if (json()) {
-            events.forEach(this::printJson);
-            return;
-        }
-        var history = new ChangeHistory(master);
-        if (!events.isEmpty() && events.getFirst().type().equals(RESET)) {
+        var events = replay(master, master.get(STATE).json());
+        if (!json() && !events.isEmpty() && events.getFirst().type().equals(RESET)) {
             warn("The master no longer has all events of this term. Showing its list of recent changes instead.");
-            history.lines().forEach(line -> say(line.text()));
-            return;
+            recentChanges(master, "", "Cannot list the recent changes.").forEach(this::printNotice);
+        } else {
+            events.forEach(this::print);
         }
-        var describer = new EventDescriber(state);
-        var changes = new ArrayList<DescribedChange>();
-        events.forEach(event -> changes.addAll(describer.describe(event)));
-        Timeline.of(changes, history, now(), all).forEach(line -> say(line.text()));
     }
 
     /** Returns the events from the election of the leader up to the state, or a reset if the master has dropped any. */

@@ -89,6 +89,15 @@ class NativeRunTest {
     }
 
     @Test
+    void shouldRunButNotPreviewWithAMasterThatCannotCompare() throws IOException {
+        master.acceptCrews("a").answer("POST /moorage/v1/differences", 404, "{}");
+        var file = master.write("a.yaml", CREW);
+
+        assertThat(master.moor("run", file).exitCode()).isZero();
+        assertThat(master.moor("run", file, "--dry-run").errors()).contains("Upgrade the masters");
+    }
+
+    @Test
     void shouldRemoveAScheduleThatTheFileNoLongerHas() throws IOException {
         master.answer("PUT batch", 200, "{'changed': false, 'role': '*'}")
                 .answer("GET " + FormatMaster.ROOT, 200, "{'kinds': [{'name': 'batch'}, {'name': 'cron'}]}")

@@ -9,9 +9,12 @@ import io.moorage.engine.turn.Turn;
 import io.moorage.master.loop.Weight;
 import io.moorage.master.server.Sequence;
 import io.vertx.core.buffer.Buffer;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
@@ -20,15 +23,24 @@ import java.util.function.Predicate;
  * pace, and one that falls behind the ring is cut off. Bounded by turns and by changes.
  */
 public final class EventRing {
+    static final int TIMES_MAX = 20_000;
+
     private final int turnsMax;
     private final int changesMax;
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
     private final List<Runnable> readers = new CopyOnWriteArrayList<>();
+
+    /** The first turn of each second that had any. It outlasts the entries, because the grid's ring has no times. */
+    private final TreeMap<Long, Instant> times = new TreeMap<>();
+
     private long term;
     private long newest;
     private long droppedThrough;
     private int changes;
     private long disconnects;
+
+    /** When this master learned of a turn, to the second. It is estimated for turns before the earliest known time. */
+    record Time(Instant at, boolean estimated) {}
 
     /** What one event of a stream holds. */
     record TurnEvent(long term, long sequence, List<Change> changes) {
@@ -116,6 +128,7 @@ public final class EventRing {
         synchronized (this) {
             term = newTerm;
             entries.clear();
+            times.clear();
             newest = turn;
             droppedThrough = turn;
             changes = 0;
@@ -124,7 +137,7 @@ public final class EventRing {
     }
 
     /** On the loop. */
-    public void released(Turn turn) {
+    public void released(Turn turn, Instant now) {
         synchronized (this) {
             newest = turn.number();
             var event = new TurnEvent(term, turn.number(), turn.changes());
@@ -132,6 +145,7 @@ public final class EventRing {
                 return;
             }
             entries.add(new Entry(event));
+            recordTime(turn.number(), now.truncatedTo(ChronoUnit.SECONDS));
             changes += Weight.of(event.changes());
             while (entries.size() > turnsMax || (changes > changesMax && entries.size() > 1)) {
                 var dropped = entries.remove();
@@ -140,6 +154,22 @@ public final class EventRing {
             }
         }
         wake();
+    }
+
+    private void recordTime(long turn, Instant second) {
+        if (times.isEmpty() || !times.lastEntry().getValue().equals(second)) {
+            times.put(turn, second);
+        }
+        if (times.size() > TIMES_MAX) {
+            times.pollFirstEntry();
+        }
+    }
+
+    synchronized Time timeOf(long turn, Instant now) {
+        var known = times.floorEntry(turn);
+        return known != null
+                ? new Time(known.getValue(), false)
+                : new Time(times.isEmpty() ? now : times.firstEntry().getValue(), true);
     }
 
     /** Ends all open streams, because no further events will arrive here. On any thread. */

@@ -26,10 +26,10 @@ public record EventRoutes(MasterContext master, EventRing events, MasterGrid gri
             var shown = seen.and(change -> !(readOnly && holdsDefinitions(change)));
             Supplier<ChangeText> wording =
                     () -> ChangeText.of(master.loop().readable().state().decided());
-            var text = new EventText(
-                    readOnly,
-                    Optional.of(wording)
-                            .filter(any -> context.queryParam("describe").contains("true")));
+            var notices = Optional.of(
+                            new TurnNotices(wording, context.queryParam("all").contains("true")))
+                    .filter(any -> context.queryParam("describe").contains("true"));
+            var text = new EventText(readOnly, events, notices);
             EventStream.open(master.vertx(), events, archive, context.request(), shown, text, resume);
         });
     }

@@ -1,35 +1,34 @@
 package io.moorage.master.events;
 
-import io.moorage.engine.notice.ChangeText;
 import io.moorage.master.server.HiddenValues;
 import io.moorage.workload.json.JsonText;
 import io.vertx.core.buffer.Buffer;
+import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Renders the turns of one stream.
  *
- * @param wording is present if the reader wants a description of each change
+ * @param notices is present if the reader wants sentences
  */
-record EventText(boolean hidesValues, Optional<Supplier<ChangeText>> wording) {
+record EventText(boolean hidesValues, EventRing ring, Optional<TurnNotices> notices) {
     Buffer of(EventRing.Entry entry) {
-        var buffer =
-                wording.map(words -> entry.buffer(notices(entry, words.get()))).orElseGet(entry::buffer);
+        var buffer = notices.map(words -> entry.buffer(field(entry, words))).orElseGet(entry::buffer);
         return hidesValues ? Buffer.buffer(HiddenValues.in(buffer.getBytes())) : buffer;
     }
 
-    private static String notices(EventRing.Entry entry, ChangeText words) {
+    private String field(EventRing.Entry entry, TurnNotices words) {
+        var time = ring.timeOf(entry.sequence().turn(), Instant.now());
         var all = JsonText.object().arrayNode();
-        for (var change : entry.changes()) {
-            var own = all.addArray();
-            words.describe(change)
-                    .forEach(notice -> own.addObject()
-                            .put("status", notice.warning() ? "warning" : "info")
-                            .put("message", notice.message())
-                            .putObject("subject")
-                            .put("type", notice.subject().type().label())
-                            .put("id", notice.subject().id()));
+        for (var notice : words.of(entry.changes())) {
+            all.addObject()
+                    .put("at", time.at().toString())
+                    .put("estimated", time.estimated())
+                    .put("status", notice.warning() ? "warning" : "info")
+                    .put("message", notice.message())
+                    .putObject("subject")
+                    .put("type", notice.subject().type().label())
+                    .put("id", notice.subject().id());
         }
         return ",\"notices\":" + JsonText.print(all);
     }

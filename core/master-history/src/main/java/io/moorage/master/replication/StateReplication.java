@@ -121,8 +121,8 @@ public final class StateReplication implements FollowerCopy.Listener, Feature {
     }
 
     private void record(Turn turn) {
-        events.released(turn);
         var now = Instant.now();
+        events.released(turn, now);
         clusterHistory.released(turn, now);
         changes.record(turn.changes(), turn.after().decided(), now);
     }

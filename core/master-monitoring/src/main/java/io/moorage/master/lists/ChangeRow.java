@@ -23,7 +23,7 @@ record ChangeRow(Instant at, Notice notice, String agent, String kind, String wo
 
     static final Listing<ChangeRow> LIST = new Listing<>(
                     "-at", Comparator.comparing((ChangeRow row) -> row.notice.message()))
-            .search(row -> List.of(row.notice.message(), row.workload))
+            .search(row -> List.of(row.notice.message(), row.notice.subject().id(), row.workload))
             .status(ChangeRow::status, List.of("warning", "info"))
             .choice(
                     "type",

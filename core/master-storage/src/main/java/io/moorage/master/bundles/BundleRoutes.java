@@ -25,6 +25,9 @@ import io.moorage.master.stores.StoreGate;
 import io.moorage.master.stores.StoreThreads;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.api.BundleApi;
+import io.moorage.protocol.api.WorkloadApi;
+import io.moorage.protocol.json.RecordWriter;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.io.ByteArrayInputStream;
@@ -35,7 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The routes that upload, list, compare and remove bundles. None returns their content. */
+/** The routes that upload, list, compare and remove bundles, and compare definitions with theirs. None returns their content. */
 public final class BundleRoutes implements Feature {
 
     /** Each holds a part in memory, or a thread. */
@@ -79,6 +82,7 @@ public final class BundleRoutes implements Feature {
             respond(call.context(), catalog -> catalog.list(role -> bundles.sees(call.caller(), role)));
         });
         routes.handle(BundleApi.COMPARE_BUNDLES, this::compare);
+        routes.handle(WorkloadApi.COMPARE_DEFINITIONS, this::compareDefinitions);
         routes.handle(BundleApi.GET_BUILT_IMAGE, this::findBuilt);
         routes.handle(BundleApi.PUT_BUILT_IMAGE, this::recordBuilt);
         routes.handle(BundleApi.CREATE_BUNDLE, this::create);
@@ -106,6 +110,26 @@ public final class BundleRoutes implements Feature {
         }
         count(call.context());
         respond(call.context(), catalog -> catalog.compare(from, to, role -> bundles.mayWrite(call.caller(), role)));
+    }
+
+    private void compareDefinitions(Call<WorkloadApi.Comparison, WorkloadApi.Differences> call) {
+        var vertx = master.vertx();
+        vertx.executeBlocking(() -> DefinitionComparison.of(call.body()), false)
+                .compose(comparison -> changedFiles(call, comparison)
+                        .compose(changed -> vertx.executeBlocking(
+                                () -> Answers.encode(RecordWriter.write(comparison.describe(changed))), false)))
+                .onSuccess(body -> Answers.send(call.context().response(), 200, body))
+                .onFailure(call.context()::fail);
+    }
+
+    /** The fields are still worth showing while the store is unusable. */
+    private Future<Map<String, ChangedFiles>> changedFiles(Call<?, ?> call, DefinitionComparison comparison) {
+        if (comparison.uploads().isEmpty() || bundles.hasNone()) {
+            return Future.succeededFuture(Map.of());
+        }
+        count(call.context());
+        return bundles.submit(catalog -> comparison.files(catalog, role -> bundles.mayWrite(call.caller(), role)))
+                .otherwise(Map.of());
     }
 
     private void create(Call<BundleApi.BundleParts, BundleApi.BundleUpload> call) {

@@ -13,9 +13,11 @@ import io.moorage.master.server.HttpException;
 import io.moorage.master.stores.EncryptedStore;
 import io.moorage.master.stores.Grant;
 import io.moorage.protocol.api.BundleApi;
+import io.moorage.protocol.api.WorkloadApi;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Keyring;
 import io.moorage.trust.RecoveryKey;
+import io.moorage.workload.json.JsonText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -262,6 +264,41 @@ class BundleCatalogTest {
         assertRejected(404, "does not exist", () -> catalog.compare(from, to, role -> false));
         var cut = store(Arrays.copyOf(files("a", "long"), 13));
         assertRejected(409, "inside an entry", () -> catalog.compare(cut, store(), TEAM::equals));
+    }
+
+    @Test
+    void shouldDescribeAChangedUploadByItsFilesOnlyToACallerWhoMayReadThem() throws IOException {
+        var from = store(files("a", "1", "gone", ""));
+        var to = store(files("a", "2"));
+        for (var field : List.of("workdir", "uri")) {
+            var prefix = field.equals("uri") ? "bundle:" : "";
+            var comparison = DefinitionComparison.of(new WorkloadApi.Comparison(
+                    JsonText.object().put(field, prefix + from),
+                    JsonText.object().put(field, prefix + to),
+                    Optional.empty(),
+                    Optional.empty()));
+
+            var allowed = comparison.describe(comparison.files(catalog, TEAM::equals));
+            var denied = comparison.describe(comparison.files(catalog, role -> false));
+
+            assertThat(allowed.lines()).containsExactly("~ workdir:", "    ~ a", "    - gone");
+            assertThat(allowed.summary()).isEqualTo("workdir (a, gone)");
+            assertThat(allowed.changes().getFirst().filesTotal()).contains(2);
+            assertThat(denied.toString()).contains(from, to).doesNotContain("gone");
+        }
+    }
+
+    @Test
+    void shouldReadOnlyTheFirstUploadsOfAComparison() {
+        var before = JsonText.object();
+        var after = JsonText.object();
+        for (int i = 0; i <= DefinitionComparison.DIRECTORIES_MAX; i++) {
+            before.put("uri" + i, "bundle:" + BundleManifest.idOf("0".repeat(64)));
+            after.put("uri" + i, "bundle:" + BundleManifest.idOf("1".repeat(64)));
+        }
+        var request = new WorkloadApi.Comparison(before, after, Optional.empty(), Optional.empty());
+
+        assertThat(DefinitionComparison.of(request).uploads()).hasSize(DefinitionComparison.DIRECTORIES_MAX);
     }
 
     @Test

@@ -149,6 +149,7 @@ public final class Gate {
     private static Optional<Realm> realm(Permission permission, boolean reads) {
         return switch (permission) {
             case PUBLIC, OWN_CREDENTIAL, RENEWING_CREDENTIAL, MASTER -> Optional.empty();
+            case COMPUTE -> Optional.of(Realm.NATIVE_READONLY);
             case READ, METRICS, AGENT_METRICS, PLUGIN ->
                 Optional.of(reads ? Realm.NATIVE_READONLY : Realm.NATIVE_READWRITE);
             case WRITE, OWN_TOKEN, MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS, MANAGE_RULES ->
@@ -172,6 +173,7 @@ public final class Gate {
         boolean changes = !reads(context)
                 && permission != Permission.PLUGIN
                 && permission != Permission.OWN_TOKEN
+                && permission != Permission.COMPUTE
                 && (permission.scheme() == Permission.Scheme.NATIVE || permission == Permission.MESOS_FRAMEWORK);
         var outOfScope = caller.scope()
                 .flatMap(scope -> ScopedRequests.denial(
@@ -225,7 +227,7 @@ public final class Gate {
                         "The rules require an administrator, who may view everything and manage all plugins and tokens."
                                 + advice);
             // No default, so that a new permission does not compile until it is checked.
-            case PUBLIC, OWN_CREDENTIAL, RENEWING_CREDENTIAL, MASTER, READ, WRITE, OWN_TOKEN, METRICS, PLUGIN ->
+            case PUBLIC, OWN_CREDENTIAL, RENEWING_CREDENTIAL, MASTER, READ, COMPUTE, WRITE, OWN_TOKEN, METRICS, PLUGIN ->
                 Optional.empty();
             case MESOS_READ, MESOS_WRITE, MESOS_FRAMEWORK, MESOS_READ_ENDPOINT, MESOS_WRITE_ENDPOINT, MESOS_LOGS ->
                 Optional.empty();

@@ -50,7 +50,7 @@ record RequestPipeline(MasterContext master, Standby standby, Routes.StateCopy c
         if (operation.permission().scheme() == Permission.Scheme.NONE) {
             AuditLog.anonymous(context);
         }
-        if (operation.path().startsWith(Operation.ROOT)) {
+        if (operation.path().startsWith(Operation.ROOT) && operation.permission() != Permission.COMPUTE) {
             master.audit().oweIfChanging(context);
         }
         if (operation.permission() == Permission.MASTER && !master.peers().isMaster(context.request())) {

@@ -27,8 +27,8 @@ public final class StateApi {
             .onStandby(COPY)
             .with(Parameter.text("Last-Event-ID", "Resumes after TERM-SEQUENCE.")
                     .in("header"))
-            .with(Parameter.flag(
-                    "describe", "Adds `notices` to each turn: a list of sentences for each of its changes."))
+            .with(Parameter.flag("describe", "Adds `notices` to each turn: its sentences and their time."))
+            .with(Parameter.flag("all", "Describes bookkeeping too, such as offers."))
             .returns(
                     200,
                     "Events of type `turn` and `reset`, whose data is a TurnEvent. After a reset, read the state again.",

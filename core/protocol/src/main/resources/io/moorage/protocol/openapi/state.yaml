@@ -116,3 +116,7 @@ components:
             properties:
               '@': {type: string, description: The type of the change.}
             additionalProperties: true
+        notices:
+          type: array
+          description: The sentences, with `describe`. They have the fields of a ChangeRow, and `estimated` if the time is a guess.
+          items: {type: object, additionalProperties: true}

@@ -723,7 +723,7 @@ components:
           description: The current one first.
           items:
             type: object
-            required: [version, changed]
+            required: [version, changed, summary]
             properties:
               version: {type: string}
               at: {type: string, format: date-time}
@@ -731,7 +731,11 @@ components:
               outcome: {type: string, enum: [healthy, failed]}
               failure: {type: string}
               changed: {type: array, items: {type: string}, description: The fields that differ from the version before it.}
+              summary: {type: string, description: The first of them in one line. Empty for the oldest version.}
+              replacesUpload: {type: boolean, description: Whether `POST /differences` may name changed files.}
               definition: {$ref: '#/components/schemas/WorkloadDefinition'}
+    FieldValue:
+      description: Any JSON value.
     WorkloadDiff:
       type: object
       required: [from, to, changed, before, after]

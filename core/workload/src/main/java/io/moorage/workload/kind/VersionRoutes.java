@@ -1,8 +1,8 @@
 package io.moorage.workload.kind;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
+import io.moorage.workload.diff.FieldDiff;
 import io.moorage.workload.format.Field;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Values;
@@ -12,10 +12,8 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Versions.Version;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The requests of {@link KindRoutes} for a workload's versions. Values appear only inside whole definitions, where the master finds
@@ -44,7 +42,11 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
             version.outcome().ifPresent(outcome -> entry.put("outcome", outcome));
             version.failure().ifPresent(failure -> entry.put("failure", failure));
             version.commit().ifPresent(commit -> entry.put("commit", commit));
-            changes(all.get(Math.min(i + 1, all.size() - 1)), version).forEach(entry.putArray("changed")::add);
+            var diff = addChanged(entry, all.get(Math.min(i + 1, all.size() - 1)), version);
+            entry.put("summary", i + 1 < all.size() ? FieldDiff.summary(diff.fields(), field -> field) : "");
+            if (diff.entries().stream().anyMatch(FieldDiff.Entry::replacesUpload)) {
+                entry.put("replacesUpload", true);
+            }
             if (change.call().flag("definitions", true)) {
                 entry.set("definition", shortened(version.definition()));
             }
@@ -57,7 +59,7 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
         var from = find(change, all, change.call().parameter("from").orElse("1"));
         var to = find(change, all, change.call().parameter("to").orElse("0"));
         var json = JsonText.object().put("from", from.name()).put("to", to.name());
-        changes(from, to).forEach(json.putArray("changed")::add);
+        addChanged(json, from, to);
         json.set("before", from.definition());
         return Answer.json(200, json.set("after", to.definition()));
     }
@@ -127,25 +129,9 @@ record VersionRoutes(WorkloadKind kind, Versions versions) {
                 .orElse(definition);
     }
 
-    private static Stream<String> changes(Version before, Version after) {
-        return paths("", before.definition(), after.definition()).limit(CHANGES_MAX);
-    }
-
-    private static Stream<String> paths(String path, JsonNode before, JsonNode after) {
-        if (before.isObject() && after.isObject()) {
-            return Stream.concat(after.propertyStream(), before.propertyStream())
-                    .map(Map.Entry::getKey)
-                    .distinct()
-                    .flatMap(name ->
-                            paths(path.isEmpty() ? name : path + "." + name, before.path(name), after.path(name)));
-        }
-        return before.equals(VersionRoutes::compare, after) ? Stream.empty() : Stream.of(path);
-    }
-
-    /** A stored number may be read back as another type. */
-    private static int compare(JsonNode one, JsonNode other) {
-        return one.isNumber() && other.isNumber()
-                ? Double.compare(one.asDouble(), other.asDouble())
-                : one.equals(other) ? 0 : 1;
+    private static FieldDiff addChanged(ObjectNode json, Version before, Version after) {
+        var diff = FieldDiff.ofComplete(before.definition(), after.definition());
+        diff.fields().stream().limit(CHANGES_MAX).forEach(json.putArray("changed")::add);
+        return diff;
     }
 }

@@ -1,14 +1,11 @@
 package io.moorage.cli.workload.deployments;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
-import io.moorage.cli.workload.kind.FieldDiff;
-import java.util.List;
+import io.moorage.cli.workload.kind.Changes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -38,23 +35,12 @@ public final class DiffVerb extends AskingVerb {
     protected ExitCode run() {
         var workload = new WorkloadResolver(master()).find(id);
         var both = new Versions(master(), workload).diff(from, to);
-        var after = both.path("after");
-        print(both.path("from"), both.path("to"), FieldDiff.ofComplete(both.path("before"), after), after);
-        return ExitCode.OK;
-    }
-
-    private void print(JsonNode before, JsonNode after, List<FieldDiff.Entry> diff, JsonNode definition) {
-        var json = Json.object().put("from", before.asText()).put("to", after.asText());
+        var changes = Changes.between(master(), both.path("before"), both.path("after"), both.path("changed"));
+        var json = Json.object()
+                .put("from", both.path("from").asText())
+                .put("to", both.path("to").asText());
         var heading = json.get("from").asText() + " -> " + json.get("to").asText();
-        say(heading + (diff.isEmpty() ? ": no changes." : ""));
-        var changes = json.putArray("changes");
-        for (var entry : diff) {
-            var files = ChangedFiles.of(master(), entry, definition);
-            say(files.map(ChangedFiles::lines).orElseGet(entry::line));
-            var change = (ObjectNode) entry.json();
-            changes.add(change);
-            files.ifPresent(known -> known.addTo(change));
-        }
-        answer(json);
+        answer(changes.print(this, heading + (changes.isEmpty() ? ": no changes." : ""), json));
+        return ExitCode.OK;
     }
 }

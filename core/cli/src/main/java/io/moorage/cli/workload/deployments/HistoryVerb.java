@@ -8,18 +8,15 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.workload.WorkloadResolver;
-import io.moorage.cli.workload.kind.FieldDiff;
+import io.moorage.cli.workload.kind.Changes;
 import io.moorage.cli.workload.kind.WorkloadReport;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "history", description = "List a workload's versions, who made each and what it changed.")
 public final class HistoryVerb extends AskingVerb {
-    private static final int FIELDS_MAX = 5;
     private static final int COMMIT_COLUMN = 4;
 
     @Parameters(index = "0", paramLabel = "ID", description = "ID or KIND:ID of a workload")
@@ -75,20 +72,11 @@ public final class HistoryVerb extends AskingVerb {
                 .toArray(String[]::new);
     }
 
-    /** Returns the changed fields, with the changed files in place of an uploaded directory. */
+    /** A plugin cannot read the store, so naming the changed files takes another request. */
     private String changes(JsonNode before, JsonNode after) {
-        var fields = Json.texts(after.path("changed"));
-        var diff = FieldDiff.ofComplete(before.path("definition"), after.path("definition"));
-        return fields.isEmpty()
-                ? "(restart)"
-                : fields.stream()
-                        .limit(FIELDS_MAX)
-                        .map(field -> diff.stream()
-                                .filter(entry -> (entry.path() + ".").matches(Pattern.quote(field) + "[.\\[].*"))
-                                .flatMap(entry -> ChangedFiles.of(master(), entry, after.path("definition")).stream())
-                                .map(ChangedFiles::summary)
-                                .reduce((one, other) -> one + ", " + other)
-                                .orElse(field))
-                        .collect(Collectors.joining(", ", "", fields.size() > FIELDS_MAX ? ", ..." : ""));
+        return after.path("replacesUpload").asBoolean()
+                ? Changes.between(master(), before.path("definition"), after.path("definition"), after.path("changed"))
+                        .summary()
+                : after.path("summary").asText();
     }
 }

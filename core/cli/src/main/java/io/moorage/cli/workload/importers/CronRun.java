@@ -9,7 +9,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.Rejections;
-import io.moorage.cli.workload.kind.FieldDiff;
+import io.moorage.cli.workload.kind.Changes;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Submission;
 import java.util.ArrayDeque;
@@ -36,11 +36,10 @@ record CronRun(Verb verb, MasterClient master, Definition definition, Map<String
                 "Cannot preview job '%s'.".formatted(definition.id()),
                 "You have no write access, or the cron framework is not running.",
                 "Check your token and 'moor plugin list'."));
-        var diff = FieldDiff.ofDryRun(plan, definition.json());
+        var diff = Changes.ofDryRun(master, plan, definition.json());
         var slots = Json.texts(plan.path("nextSlots"));
         var json = Json.object().put("name", definition.id()).put("exists", plan.has("before"));
-        FieldDiff.print(
-                verb, (plan.has("before") ? (diff.isEmpty() ? "= " : "~ ") : "+ ") + definition.id(), diff, json);
+        diff.print(verb, (plan.has("before") ? (diff.isEmpty() ? "= " : "~ ") : "+ ") + definition.id(), json);
         if (diff.isEmpty()) {
             verb.say("No changes.");
         }

@@ -14,14 +14,13 @@ import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.Changes;
 import io.moorage.cli.workload.kind.Cluster;
-import io.moorage.cli.workload.kind.FieldDiff;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.RolloutFollower;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.WorkloadReport;
 import io.moorage.workload.spec.LoadBalancerLabels;
-import java.util.List;
 import java.util.Optional;
 
 /** Creates or updates a service for {@code moor run}. */
@@ -64,17 +63,17 @@ final class ServiceRun implements AppSubmission {
             verb.warn("'%s' was not validated: you have no write access, or the master cannot run services."
                     .formatted(id));
         }
-        var diff = plan.map(known -> FieldDiff.ofDryRun(known, definition.json()))
-                .orElseGet(() ->
-                        FieldDiff.between(current.map(MarathonApp::json).orElse(Json.object()), definition.json()));
+        var diff = plan.map(known -> Changes.ofDryRun(master, known, definition.json()))
+                .orElseGet(() -> Changes.ofUpdate(
+                        master, current.map(MarathonApp::json).orElse(Json.object()), definition.json()));
         var cluster = Cluster.read(master);
         var wanted = merged();
         never = cluster.neverFits(wanted);
         var notNow = never.or(() -> cluster.doesNotFitNow(wanted));
         var json = Json.object().put("id", id).put("exists", current.isPresent());
-        FieldDiff.print(verb, (current.isEmpty() ? "+ " : diff.isEmpty() ? "= " : "~ ") + id, diff, json);
+        diff.print(verb, (current.isEmpty() ? "+ " : diff.isEmpty() ? "= " : "~ ") + id, json);
         json.put("validated", plan.isPresent());
-        json.put("replacesInstances", current.isPresent() && FieldDiff.replaces(diff));
+        json.put("replacesInstances", current.isPresent() && diff.hasOtherThan("instances"));
         json.put("fits", notNow.isEmpty());
         notNow.ifPresent(reason -> json.put("whyNot", reason));
 
@@ -215,7 +214,7 @@ final class ServiceRun implements AppSubmission {
         }
     }
 
-    private String consequence(List<FieldDiff.Entry> diff, JsonNode wanted) {
+    private String consequence(Changes diff, JsonNode wanted) {
         int instances = wanted.path("instances").asInt(1);
         if (current.isEmpty()) {
             return wanted.path("everyAgent").asBoolean()
@@ -225,7 +224,7 @@ final class ServiceRun implements AppSubmission {
         if (diff.isEmpty()) {
             return "No changes.";
         }
-        if (FieldDiff.replaces(diff)) {
+        if (diff.hasOtherThan("instances")) {
             return "Would replace %s."
                     .formatted(Words.count(
                             current.get().json().path("tasksRunning").asInt(), "running instance"));

@@ -57,13 +57,14 @@ public final class KindRun implements Submission {
         }
         var current = stored();
         var stored = current.orElse(Json.object());
-        var diff = FieldDiff.between(stored, definition.inStoredSpelling(request.replace() ? Json.object() : stored));
+        var diff = Changes.ofUpdate(
+                kind.master(), stored, definition.inStoredSpelling(request.replace() ? Json.object() : stored));
         var json = Json.object()
                 .put("kind", kind.name())
                 .put("id", id)
                 .put("exists", current.isPresent())
                 .put("validated", !needsSibling);
-        return FieldDiff.print(verb, (current.isPresent() ? "~ " : "+ ") + kind.reference(id), diff, json);
+        return diff.print(verb, (current.isPresent() ? "~ " : "+ ") + kind.reference(id), json);
     }
 
     @Override

@@ -115,12 +115,13 @@ public final class NativeRun implements Submission {
         boolean differs = edited || dropped.isPresent() || repeated.isPresent();
         var never = new Submitted(kind, id(), !exists, differs, response.withObjectProperty("after")).neverFits();
         neverFits = never.isPresent();
-        return printPlan(verb, definition, id(), response, exists, differs, repeated, never);
+        return printPlan(verb, kind.master(), definition, id(), response, exists, differs, repeated, never);
     }
 
     /** Prints the response to a dry run, and returns it for JSON output. {@code repeated} says what would run although unchanged. */
     static JsonNode printPlan(
             Verb verb,
+            MasterClient master,
             Definition definition,
             String id,
             JsonNode plan,
@@ -134,15 +135,14 @@ public final class NativeRun implements Submission {
                 .put("exists", exists)
                 .put("changed", differs)
                 .put("validated", true);
-        FieldDiff.print(
-                verb,
-                (exists ? (differs ? "~ " : "= ") : "+ ") + definition.kindName() + ":" + id,
-                exists
-                        ? FieldDiff.ofComplete(plan.path("before"), plan.path("after"))
-                        : FieldDiff.between(
-                                Json.object(),
-                                definition.json().deepCopy().without(List.of(FieldTable.MARKER, "kind"))),
-                json);
+        var changes = Changes.NONE;
+        if (!exists) {
+            JsonNode given = definition.json().deepCopy().without(List.of(FieldTable.MARKER, "kind"));
+            changes = Changes.ofUpdate(master, Json.object(), given);
+        } else if (differs && plan.has("before")) {
+            changes = Changes.ofDryRun(master, plan, definition.json());
+        }
+        changes.print(verb, (exists ? (differs ? "~ " : "= ") : "+ ") + definition.kindName() + ":" + id, json);
         repeated.ifPresent(sentence -> verb.say("  " + sentence));
         if (plan.path("converted").asBoolean()) {
             verb.say("  Would change from the older syntax to the format 'moorage: 1'.");

@@ -99,6 +99,7 @@ public final class PartResults {
             boolean exists = !plan.path("created").asBoolean();
             results.add(NativeRun.printPlan(
                     verb,
+                    verb.master(),
                     part.definition(),
                     part.id(),
                     plan,

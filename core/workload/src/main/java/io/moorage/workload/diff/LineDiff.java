@@ -1,6 +1,7 @@
-package io.moorage.cli.workload.kind;
+package io.moorage.workload.diff;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -8,13 +9,21 @@ import java.util.stream.Stream;
 final class LineDiff {
     private static final int CONTEXT_LINES = 2;
 
-    /** Beyond this product of the changed ranges' lengths, all of one is shown as replaced by all of the other. */
-    private static final long CELLS_MAX = 4_000_000;
+    /** Longer texts are only counted. */
+    static final int LINES_MAX = 20_000;
 
-    private LineDiff() {}
+    /**
+     * Aligning two ranges costs the product of their lengths. Once the texts of one comparison have used this much, all of one
+     * range is shown as replaced by all of the other.
+     */
+    private long cellsLeft = 4_000_000;
 
     /** Returns lines that start with "- ", "+ " or two spaces, and "..." in place of the omitted ones. */
-    static List<String> of(String before, String after) {
+    List<String> of(String before, String after) {
+        if (before.lines().count() > LINES_MAX || after.lines().count() > LINES_MAX) {
+            return List.of("(%d lines -> %d lines)"
+                    .formatted(before.lines().count(), after.lines().count()));
+        }
         var all = compare(lines(before), lines(after));
         var shown = new ArrayList<String>();
         for (int i = 0; i < all.size(); i++) {
@@ -39,7 +48,7 @@ final class LineDiff {
     }
 
     /** Returns every line of both sides, aligned by a longest common subsequence. */
-    static List<String> compare(List<String> before, List<String> after) {
+    List<String> compare(List<String> before, List<String> after) {
         int shorter = Math.min(before.size(), after.size());
         int head = 0;
         while (head < shorter && before.get(head).equals(after.get(head))) {
@@ -57,10 +66,12 @@ final class LineDiff {
         return lines;
     }
 
-    private static void align(List<String> before, List<String> after, List<String> lines) {
+    private void align(List<String> before, List<String> after, List<String> lines) {
         int i = 0;
         int j = 0;
-        if ((long) before.size() * after.size() <= CELLS_MAX) {
+        long cells = (long) before.size() * after.size();
+        if (cells <= cellsLeft) {
+            cellsLeft -= cells;
             var common = commonLengths(before, after);
             while (i < before.size() && j < after.size()) {
                 if (before.get(i).equals(after.get(j))) {
@@ -77,12 +88,16 @@ final class LineDiff {
 
     /** Returns the length of the longest common subsequence of each pair of suffixes. */
     private static int[][] commonLengths(List<String> before, List<String> after) {
+        // Numbers stand for the lines, so that a cell costs the same however long they are.
+        var numbers = new HashMap<String, Integer>();
+        after.forEach(line -> numbers.putIfAbsent(line, numbers.size()));
+        int[] later = after.stream().mapToInt(line -> numbers.getOrDefault(line, -1)).toArray();
         var common = new int[before.size() + 1][after.size() + 1];
         for (int i = before.size() - 1; i >= 0; i--) {
-            for (int j = after.size() - 1; j >= 0; j--) {
-                common[i][j] = before.get(i).equals(after.get(j))
-                        ? common[i + 1][j + 1] + 1
-                        : Math.max(common[i + 1][j], common[i][j + 1]);
+            int line = numbers.getOrDefault(before.get(i), -1);
+            for (int j = later.length - 1; j >= 0; j--) {
+                common[i][j] =
+                        line == later[j] ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
             }
         }
         return common;
