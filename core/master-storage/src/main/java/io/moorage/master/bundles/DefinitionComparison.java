@@ -1,12 +1,12 @@
 package io.moorage.master.bundles;
 
 import io.moorage.api.Role;
+import io.moorage.master.server.HttpException;
 import io.moorage.protocol.api.WorkloadApi.Comparison;
 import io.moorage.protocol.api.WorkloadApi.Differences;
 import io.moorage.protocol.api.WorkloadApi.FieldChange;
 import io.moorage.workload.diff.DiffText;
 import io.moorage.workload.diff.FieldDiff;
-import io.vertx.ext.web.handler.HttpException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
