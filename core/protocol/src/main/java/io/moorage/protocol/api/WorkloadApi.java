@@ -32,7 +32,7 @@ public final class WorkloadApi {
             JsonNode after,
             @Field("Whether the fields that `after` omits keep their values.")
             Optional<Boolean> partial,
-            @Field("The list from `view=diff`, which also names the fields whose values are hidden.")
+            @Field("The list from `view=diff`, which also names the fields whose values the caller may not see.")
             Optional<List<String>> changed)
             implements Confidential {
         public Comparison {
