@@ -49,7 +49,7 @@ class ServiceReportsEndToEndTest {
         var file = Files.writeString(up.home().resolve("plain.yaml"), text);
         assertThat(Terminal.at(up).run("run", file.toString()).exitCode()).isZero();
 
-        assertThat(describe("plain/web")).contains("64 MiB");
+        assertThat(describe("plain/web")).contains("64 MiB").doesNotContain("marathon");
         assertThat(Terminal.at(up).run("ps").output()).startsWith("SERVICE ");
     }
 

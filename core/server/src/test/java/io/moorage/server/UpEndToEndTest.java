@@ -90,7 +90,7 @@ class UpEndToEndTest {
 
         // then
         assertThat(again.errors()).isEmpty();
-        assertThat(again.output()).contains("Recovered after an unclean shutdown: 1 app, 1 task still running.");
+        assertThat(again.output()).contains("Recovered after an unclean shutdown: 1 service, 1 task still running.");
         assertThat(process().orElseThrow().pid()).isEqualTo(task);
 
         // when

@@ -114,7 +114,7 @@ final class ServiceScheduler extends BundledScheduler implements OwnerAware {
         events = new EventBus(engine, start, this::requestMetrics);
         logUnreadable(
                 engine.state().quarantine(),
-                "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its app.");
+                "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or remove its service.");
     }
 
     @Override
@@ -232,7 +232,7 @@ final class ServiceScheduler extends BundledScheduler implements OwnerAware {
                 .filter(app -> app.version().isAfter(latest))
                 .limit(1)
                 .map(app ->
-                        "App '%s' has version %s, which is in the future. New versions follow it until the clock catches up; nothing waits for them."
+                        "'%s' has version %s, which is in the future. New versions follow it until the clock catches up; nothing waits for them."
                                 .formatted(app.id(), app.version()))
                 .toList();
     }

@@ -40,7 +40,7 @@ import org.pf4j.Extension;
 @Extension
 public final class ServiceSchedulerFactory implements SchedulerFactory, Configurable {
     private static final Setting<Duration> VOLUME_RETENTION = Setting.duration(
-                    "volume_retention", "how long the persistent volumes of a removed app or pod are kept")
+                    "volume_retention", "how long the persistent volumes of a removed service are kept")
             .withDefault(DetachedVolumes.RETENTION_DEFAULT.toHours() + "h");
 
     private static final Setting<Boolean> DELETE_KEEPS_VOLUMES = Setting.flag(

@@ -3,8 +3,15 @@ package io.moorage.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +109,70 @@ class ServiceReportTest {
                 .last()
                 .asString()
                 .matches(scheme + "[^/:]+:\\d+");
+    }
+
+    @Test
+    void shouldShowMesosDnsNamesOnlyForAServiceInMarathonsSyntax() {
+        send("PUT", KIND, "{'moorage': 1, 'kind': 'service', 'id': 'web', 'command': 'serve', 'port': 80}");
+        send("POST", "/v2/apps", "{'id': '/old', 'cmd': 'serve'}");
+
+        assertThat(report().has("dns")).isFalse();
+        assertThat(host.get(WEB + "?view=warnings").has("dns")).isFalse();
+        assertThat(host.get(WEB + "?view=page").findValuesAsText("dnsName")).containsExactly("");
+        assertThat(host.get(KIND + "/old?include=details").at("/dns/id").asText())
+                .isEqualTo("/old");
+        assertThat(host.get(KIND + "/old?view=page").findValuesAsText("dnsName"))
+                .containsExactly("old.marathon.mesos");
+    }
+
+    @Test
+    void shouldWarnANewIdOfARivalOnlyIfThatHasMesosDnsNames() {
+        send("PUT", KIND, "{'moorage': 1, 'kind': 'service', 'id': 'web-shop', 'command': 'serve'}");
+        send("POST", "/v2/apps", "{'id': '/old-shop', 'cmd': 'serve'}");
+
+        assertThat(host.get(KIND + "/shop/web?view=warnings&dryRun=true").has("dns"))
+                .isFalse();
+        assertThat(host.get(KIND + "/shop/old?view=warnings&dryRun=true").has("dns"))
+                .isTrue();
+    }
+
+    @Test
+    void shouldNotPrintAnAddressThatTheFirewallCloses() {
+        var protection = Optional.of(new ServiceProtection(List.of(), List.of()));
+        host.actAs(Requester.of(
+                List.of(new Role("shop")),
+                new LaunchPolicy(Map.of(), Optional.empty(), false, List.of(), Map.of(), protection, List.of())));
+
+        send(
+                "PUT",
+                KIND,
+                "{'moorage': 1, 'kind': 'service', 'id': 'web', 'command': 'serve', 'port': 80, 'role': 'shop'}");
+
+        assertThat(report().path("afterRun").valueStream().map(JsonNode::asText))
+                .containsExactly("Its ports are protected. Connect with 'moor port-forward /web 8080:PORT0'.");
+    }
+
+    @Test
+    void shouldNameALockingDeploymentWithoutMarathonsRoutes() {
+        send("POST", "/v2/apps", "{'id': '/web', 'cmd': 'serve', 'cpus': 100}");
+
+        var response = host.request("POST", WEB, "{'count': 2}");
+
+        assertThat(response.status()).isEqualTo(409);
+        assertThat(response.body().toUtf8())
+                .contains("The service is locked by deployment", "\"deployments\"")
+                .doesNotContain("App", "/v2/");
+    }
+
+    @Test
+    void shouldNameTheFormatsSettingWhenAnOldInstanceHoldsThePort() {
+        var definition = "{'moorage': 1, 'kind': 'service', 'id': 'web', 'command': '%s', 'port': {'hostPort': 31005}}";
+        send("PUT", KIND, definition.formatted("one"));
+        send("PUT", KIND, definition.formatted("two"));
+
+        assertThat(report().toString())
+                .contains("holds port 31005", "set 'update: {keep: 0%}' to stop")
+                .doesNotContain("upgradeStrategy");
     }
 
     private JsonNode report() {

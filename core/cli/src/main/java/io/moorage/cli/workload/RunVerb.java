@@ -47,14 +47,10 @@ import picocli.CommandLine.Parameters;
             "A directory, a Compose file or a file with several such definitions becomes a release of an application. The master validates all parts, applies them in the order of 'after', and rolls them back together if one fails.",
             "A directory is identified by its git remote and path, or else by its host and path, and by the values of the variables in IDs.",
             "",
-            "In the older syntax, a definition with 'kind' goes to the plugin that serves that kind.",
-            "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks', 'array', 'matrix' "
-                    + "or 'steps' a batch job, otherwise a service.",
-            "With 'kind', the fields 'command', 'image', 'env' and 'workdir' mean the same in all three.",
             "A Compose file runs as a group of services; 'moor convert' prints their definitions.",
-            "An existing service is updated; fields omitted from the file keep their values unless --replace is set.",
             "In an existing workflow, steps that have failed or not started are corrected, and earlier results are kept.",
-            "A batch definition with 'parameters' is only stored; run it with 'moor batch dispatch'."
+            "A batch definition with 'parameters' is only stored; run it with 'moor batch dispatch'.",
+            "Files without 'moorage: 1' have their own rules; see docs/start/from-mesos.md."
         })
 public final class RunVerb extends AskingVerb {
     @Parameters(paramLabel = "FILE", description = "a JSON or YAML file, a directory, or - for standard input")
@@ -105,7 +101,7 @@ public final class RunVerb extends AskingVerb {
                     "send a webhook when a release of the application fails; secret:NAME reads the URL from a secret")
     private Optional<String> notifyUrl = Optional.empty();
 
-    @Option(names = "--replace", description = "reset service fields that the file omits to their defaults")
+    @Option(names = "--replace", description = "in the older syntax: reset the fields that a service omits")
     private boolean replace;
 
     @Option(

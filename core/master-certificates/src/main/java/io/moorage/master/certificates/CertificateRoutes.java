@@ -87,7 +87,7 @@ public final class CertificateRoutes implements Feature, ValueCheck {
                     .onSuccess(found -> found.ifPresentOrElse(
                             source -> sendKey(call, source),
                             () -> Answers.refuse(
-                                    call.context(), 404, "No app names a certificate for this host name.")))
+                                    call.context(), 404, "No workload names a certificate for this host name.")))
                     .onFailure(error -> fail(call, error));
         });
     }
@@ -282,7 +282,7 @@ public final class CertificateRoutes implements Feature, ValueCheck {
     }
 
     private static String rejection(Use use, String cause) {
-        return "%s App '%s' names it as its certificate, so it was not changed."
+        return "%s '%s' names it as its certificate, so it was not changed."
                 .formatted(unusable(use, cause), use.app());
     }
 

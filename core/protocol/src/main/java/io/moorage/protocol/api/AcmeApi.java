@@ -55,7 +55,7 @@ public final class AcmeApi {
             Optional<Instant> nextOrderAt) {}
 
     public record AcmeChallengeList(
-            @Field("Whether `/certificates` may list host names for which no app names a secret.")
+            @Field("Whether `/certificates` may list host names for which no workload names a secret.")
             boolean automatic,
 
             String version,

@@ -17,7 +17,7 @@ public final class CertificateApi {
     public static final Operation<Empty, CertificateList> LIST_CERTIFICATES = Operation.get(
                     "/certificates", READ, "List the certificates of the proxy's host names, without their keys")
             .needs(LEADER)
-            .with(Parameter.text("app", "Only those that the app with this ID names."))
+            .with(Parameter.text("app", "Only those that the workload with this ID names."))
             .returns(CertificateList.class);
 
     /** A POST, so that read-only tokens cannot use it and the audit log records it. */

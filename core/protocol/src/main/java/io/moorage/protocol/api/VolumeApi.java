@@ -72,7 +72,7 @@ public final class VolumeApi {
             .returns(schema("VolumePage"));
 
     public static final Operation<VolumeRestoreRequest, Empty> RESTORE_VOLUMES = Operation.post(
-                    "/volumes/restore", WRITE, "Give kept or unowned volumes to an app or pod of their role")
+                    "/volumes/restore", WRITE, "Give kept or unowned volumes to a service of their role")
             .accepts(VolumeRestoreRequest.class, IDS_BYTES_MAX)
             .commits();
 
@@ -125,7 +125,7 @@ public final class VolumeApi {
 
             @Field(
                     value = "If it does not exist, it gets the volumes when it is created.",
-                    expected = "the ID of an app or pod")
+                    expected = "the ID of a service")
             String workload) {}
 
     public record VolumeDestroyRequest(

@@ -56,7 +56,7 @@ public final class RestoreVerb extends AskingVerb {
 
     @Option(
             names = "--allow-edits",
-            description = "accept changes to apps and jobs; they affect tasks only after the confirmation")
+            description = "accept changes to workloads; they affect tasks only after the confirmation")
     private boolean allowEdits;
 
     @Option(names = "--confirm", paramLabel = "CODE", description = "end the hold, with the code that --status prints")
@@ -204,7 +204,7 @@ public final class RestoreVerb extends AskingVerb {
                 "frameworkId",
                 "name");
         say("");
-        say("Apps and jobs are as in the backup, including those deleted since.");
+        say("Workloads are as in the backup, including those deleted since.");
         if (report.has("suspendedTokens")) {
             say(
                     "Later revocations are unknown, so tokens are suspended, and confirming will REVOKE those of tasks and of: "
@@ -214,8 +214,8 @@ public final class RestoreVerb extends AskingVerb {
         }
         say(
                 report.path("editsAllowed").asBoolean()
-                        ? "Apps and jobs can be edited now."
-                        : "To edit apps and jobs first: moor restore --allow-edits" + sameMaster());
+                        ? "Workloads can be edited now."
+                        : "To edit workloads first: moor restore --allow-edits" + sameMaster());
         say("To resume scheduling: moor restore --confirm "
                 + report.path("code").asText() + sameMaster());
     }

@@ -42,7 +42,7 @@ abstract class BalancerVerb extends AskingVerb implements FlagSources {
             names = "--group",
             paramLabel = "NAME",
             split = ",",
-            description = "serve only apps with one of these values in the label HAPROXY_GROUP (default: all apps)")
+            description = "serve only services with one of these names in 'proxy.groups' (default: all)")
     Set<String> groups = Set.of();
 
     @Option(

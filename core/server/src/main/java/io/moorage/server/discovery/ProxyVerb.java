@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Give a service a host name with 'routes'. The proxy learns the other masters by itself.",
-            "For HTTPS, the label MOORAGE_0_TLS_SECRET names a secret with the certificate and its key."
+            "For HTTPS, 'proxy.certificate' names a secret with the certificate and its key."
         })
 public final class ProxyVerb extends BalancerVerb {
     private static final int TIMEOUT_SECONDS_MAX = 86_400;

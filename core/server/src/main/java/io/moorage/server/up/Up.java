@@ -344,7 +344,7 @@ public final class Up implements AutoCloseable {
         return "%s: %s, %s still running."
                 .formatted(
                         crashed ? "Recovered after an unclean shutdown" : "Restored",
-                        Words.count(apps.size(), "app"),
+                        Words.count(apps.size(), "service"),
                         Words.count(running, "task"));
     }
 

@@ -116,7 +116,7 @@ public final class Page {
      * Shows the workload's names, ports, routes and certificates.
      *
      * @param path of its entry in the catalog of services
-     * @param dnsName its name outside the cluster's own network
+     * @param dnsName its name outside the cluster's own network; empty to show none
      */
     public Page addresses(String path, String dnsName) {
         json.putObject("addresses").put("path", path).put("dnsName", dnsName);

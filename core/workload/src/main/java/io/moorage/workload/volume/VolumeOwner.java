@@ -25,6 +25,6 @@ public interface VolumeOwner {
      * @return why that is impossible, in which case nothing has changed
      */
     default Optional<String> restore(Turn turn, String workload, List<DetachedVolume> volumes) {
-        return Optional.of("only the volumes of apps and pods can be restored. Submit the removed workload again.");
+        return Optional.of("only the volumes of services can be restored. Submit the removed workload again.");
     }
 }

@@ -88,7 +88,7 @@ final class Explanation {
                         .orElse("No more runs are scheduled.");
             case Trigger.Dependent dependent -> {
                 var succeeded = names(job.progress().succeeded().stream().map(Progress.ParentSuccess::parent));
-                yield "The job runs after these parents succeed: %s. Succeeded since the last run: %s."
+                yield "The job runs after these jobs succeed: %s. Succeeded since the last run: %s."
                         .formatted(names(dependent.parents().stream()), succeeded.isEmpty() ? "none" : succeeded);
             }
         };

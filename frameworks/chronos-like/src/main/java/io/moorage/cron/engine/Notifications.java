@@ -101,7 +101,7 @@ final class Notifications {
     }
 
     private void notLaunched(Turn turn, Run run) {
-        late(turn, run.job(), run.due(), "The run did not launch within 'lateAfterSeconds'.");
+        late(turn, run.job(), run.due(), "The run did not launch in time.");
     }
 
     private static Optional<Run> oldest(List<Run> waiting) {

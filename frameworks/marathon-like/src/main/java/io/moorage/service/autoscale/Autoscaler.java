@@ -154,7 +154,7 @@ public final class Autoscaler implements EngineListener {
         var newest = serving.app().definition();
         var policy = newest.autoscale().orElseThrow();
         if (newest.instances() == 0) {
-            return pause(tracked, "Paused while the app has 0 instances.");
+            return pause(tracked, "Paused while the service has 0 instances.");
         }
         if (serving.deploying()) {
             return pause(tracked, "Paused during a deployment.");
@@ -177,8 +177,8 @@ public final class Autoscaler implements EngineListener {
         var recommendation = Recommendation.of(app, policy, measured, coverage);
         int wanted = Math.clamp(recommendation.instances(), policy.minInstances(), policy.maxInstances());
         int count = tracked.window.stabilize(policy, current, wanted, turn.now());
-        tracked.status =
-                recommendation.reason() + (recommendation.instances() > wanted ? " Limited by maxInstances." : "");
+        tracked.status = recommendation.reason()
+                + (recommendation.instances() > wanted ? " Limited to the maximum of %d.".formatted(wanted) : "");
         if (count == current && wanted != current) {
             tracked.status += " Scaling to %d once this has lasted %d s."
                     .formatted(wanted, wanted > current ? policy.scaleUpSeconds() : policy.stabilizationSeconds());

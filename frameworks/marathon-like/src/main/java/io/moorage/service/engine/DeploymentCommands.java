@@ -73,7 +73,7 @@ public final class DeploymentCommands {
                 } else if (before.isEmpty()) {
                     return Result.refused(
                             Kind.INVALID,
-                            "The previous version of app '%s' is no longer available. Submit its definition again.",
+                            "The previous version of '%s' is no longer available. Submit its definition again.",
                             step.appId());
                 } else {
                     changes.wantAgain(

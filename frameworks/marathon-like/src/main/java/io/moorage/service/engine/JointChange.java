@@ -400,9 +400,9 @@ final class JointChange {
         } else if (changes.groupCount() > AppLimits.APPS_TOGETHER_MAX) {
             refuse(tooMuch("%d groups".formatted(changes.groupCount()), AppLimits.APPS_TOGETHER_MAX));
         } else if (steps.size() > APPS_MAX) {
-            refuse(tooMuch("%d apps".formatted(steps.size()), APPS_MAX));
+            refuse(tooMuch("%d services".formatted(steps.size()), APPS_MAX));
         } else if (chars > DEFINITIONS_CHARS_MAX) {
-            refuse(tooMuch("%d characters of app definitions".formatted(chars), DEFINITIONS_CHARS_MAX));
+            refuse(tooMuch("%d characters of definitions".formatted(chars), DEFINITIONS_CHARS_MAX));
         }
         var restarts = new RestartCycles(id -> changes.app(id).map(App::definition));
         // Also when scaling, because a change of visibleTo counts as that.
@@ -531,7 +531,7 @@ final class JointChange {
     private void add(AppDefinition app, Action action, boolean unproven, Function<Instant, App> inVersion) {
         servicePorts.add(app);
         if (!listed.add(app.id())) {
-            refuse(Refusal.of(Kind.INVALID, "App '%s' is listed twice. Remove the duplicate.".formatted(app.id())));
+            refuse(Refusal.of(Kind.INVALID, "'%s' is listed twice. Remove the duplicate.".formatted(app.id())));
         }
         chars += AppWriter.write(app).toString().length();
         boolean canary = unproven
@@ -554,7 +554,7 @@ final class JointChange {
         if (current.isEmpty() && state.quarantined(given.id())) {
             return Optional.of(Refusal.of(
                     Kind.CONFLICT,
-                    "The stored record of app '%s' cannot be read. Delete the app first.".formatted(given.id())));
+                    "The stored record of '%s' cannot be read. Remove the service first.".formatted(given.id())));
         }
         var role = given.roles().role();
         LongSupplier own = () -> apps
@@ -566,7 +566,7 @@ final class JointChange {
         if (current.isEmpty() && !new SharedLimit(Commands.APPS_MAX, "apps").admits(apps, 1, own)) {
             return Optional.of(Refusal.of(
                     Kind.INVALID,
-                    "The limit of %d apps has been reached. Delete an app first.".formatted(Commands.APPS_MAX)));
+                    "The limit of %d services has been reached. Remove one first.".formatted(Commands.APPS_MAX)));
         }
         if (!RoleUse.admits(roles, turn.caller(), role)) {
             return Optional.of(Refusals.invalidObject("/role", RoleUse.noRoom(role)));

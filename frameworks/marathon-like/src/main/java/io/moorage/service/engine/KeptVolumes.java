@@ -99,7 +99,7 @@ final class KeptVolumes implements VolumeOwner {
     public Optional<String> restore(Turn turn, String workload, List<DetachedVolume> kept) {
         var id = AppId.parse(workload.startsWith("/") ? workload : "/" + workload);
         if (id.isEmpty()) {
-            return Optional.of("that is not a valid ID of an app or pod.");
+            return Optional.of("that is not a valid ID of a service.");
         }
         // Restoring marks each as used, so the one with the newest data comes last.
         var ordered = kept.stream()
@@ -133,7 +133,7 @@ final class KeptVolumes implements VolumeOwner {
         var role = binding(kept.getFirst()).role();
         if (!role.equals(app.roles().role())) {
             return Optional.of(
-                    "it is not in role '%s', and volumes never change their role. Choose an app in that role."
+                    "it is not in role '%s', and volumes never change their role. Choose a service in that role."
                             .formatted(role.value()));
         }
         if (app.hasNamedVolumes()) {

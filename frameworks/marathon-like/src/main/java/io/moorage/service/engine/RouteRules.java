@@ -119,7 +119,7 @@ public final class RouteRules {
         return same || secret.isEmpty() || route.tlsSecret().isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "'%s' gives host name '%s' the certificate in secret '%s' of role '%s'. A host name has one certificate; remove one of the labels."
+                        "'%s' gives host name '%s' the certificate in secret '%s' of role '%s'. A host name has one certificate; remove one of the two."
                                 .formatted(
                                         other.owner(),
                                         route.host(),

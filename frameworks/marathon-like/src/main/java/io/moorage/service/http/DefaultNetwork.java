@@ -20,7 +20,7 @@ import java.util.Optional;
 public record DefaultNetwork(String name) {
     public static final Setting<Optional<DefaultNetwork>> SETTING = Setting.of(
                     "default_network_name",
-                    "the container network of apps and pods that name none",
+                    "the container network of services that name none",
                     DefaultNetwork::new)
             .optional();
 

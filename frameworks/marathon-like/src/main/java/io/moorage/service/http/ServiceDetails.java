@@ -99,7 +99,8 @@ record ServiceDetails(ServiceEngine engine, ServiceKind.Sources sources, Turn tu
     }
 
     private void addresses(Workload report, JsonNode discovery, boolean asleep) {
-        if (discovery.path("hiddenFromDns").asBoolean()) {
+        if (discovery.path("hiddenFromDns").asBoolean()
+                && app.definition().behavior().wording().mesosDnsNames()) {
             report.detail("DNS name", "none; a team's service needs 'publish', 'routes' or visibleTo: \"*\"");
         }
         PublishedAddresses.print(discovery, asleep, report::detail);
@@ -115,6 +116,16 @@ record ServiceDetails(ServiceEngine engine, ServiceKind.Sources sources, Turn tu
             ProxyRoutes.printPorts(discovery, report::afterRun);
         }
         ProxyRoutes.printUrls(discovery, report::afterRun);
+        // The firewall closes the instances' addresses to the user's host.
+        if (discovery.has("protection")) {
+            if (!discovery.has("urls")
+                    && !app.definition().isPod()
+                    && !app.definition().networking().ports().isEmpty()) {
+                report.afterRun(
+                        "Its ports are protected. Connect with 'moor port-forward %s 8080:PORT0'.".formatted(app.id()));
+            }
+            return;
+        }
         boolean proxiedAsHttp = app.definition().networking().ports().stream()
                 .limit(1)
                 .anyMatch(port ->

@@ -274,7 +274,7 @@ record ServiceFormat(ServiceEngine engine) implements KindFormat {
                     .replaceFirst("^/portDefinitions", "/port");
             return new Refusal.Problem(path, problem.error());
         });
-        return new RejectedException(MarathonAnswer.refused(
-                new Refusal(refusal.kind(), refusal.message(), details.toList(), refusal.blockers())));
+        return ServiceKind.rejection(
+                new Refusal(refusal.kind(), refusal.message(), details.toList(), refusal.blockers()));
     }
 }

@@ -6,6 +6,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.volume.DataLoss;
 import io.moorage.framework.http.Routes;
+import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Result;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
@@ -41,6 +42,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Serves apps as the workload kind {@code service}. */
 public sealed class ServiceKind implements WorkloadKind permits PodKind {
@@ -230,7 +232,16 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
 
     @Override
     public Optional<ObjectNode> dnsRivals(Turn turn, String id) {
-        return AppId.parse(absolute(id)).map(appId -> sources.similar().apply(turn, appId));
+        var view = engine.view(turn);
+        var own = AppId.parse(absolute(id));
+        var similar = own.map(appId -> sources.similar().apply(turn, appId));
+        // A dry run may have no stored service to ask, so its rivals decide.
+        var asked = own.flatMap(view::app).map(Stream::of).orElseGet(() -> similar.stream()
+                .flatMap(json -> json.path("createdAt").propertyStream())
+                .flatMap(rival -> AppId.parse(rival.getKey()).flatMap(view::app).stream()));
+        return asked.anyMatch(app -> app.definition().behavior().wording().mesosDnsNames())
+                ? similar
+                : Optional.empty();
     }
 
     @Override
@@ -382,7 +393,17 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
 
     /** Returns the value, or rejects the request with the deployments that are in its way. */
     static <T> T require(Result<T> result) {
-        return result.orElseThrow(refusal -> new RejectedException(MarathonAnswer.refused(refusal)));
+        return result.orElseThrow(ServiceKind::rejection);
+    }
+
+    /** Marathon's message for a locked service names a parameter and a route of its own API. */
+    static RejectedException rejection(Refusal refusal) {
+        var message = refusal.blockers().isEmpty()
+                ? refusal.message()
+                : "The service is locked by deployment '%s', which is still in progress. Wait for it, or force the change."
+                        .formatted(String.join("', '", refusal.blockers()));
+        return new RejectedException(
+                MarathonAnswer.refused(new Refusal(refusal.kind(), message, refusal.details(), refusal.blockers())));
     }
 
     static String absolute(String id) {

@@ -65,8 +65,7 @@ record ServicePage(ServiceEngine engine, App app, Instant now) {
     }
 
     private static KindPage list() {
-        return new KindPage(
-                        "Services", "Long-running apps and pods. Resources are per instance.", KindPage.Purpose.SERVING)
+        return new KindPage("Services", "Long-running programs. Resources are per instance.", KindPage.Purpose.SERVING)
                 .column("ready", "Ready")
                 .column("role", "Role")
                 .column("resources", "Resources")
@@ -81,7 +80,9 @@ record ServicePage(ServiceEngine engine, App app, Instant now) {
         var page = new Page(summary())
                 .addresses(
                         "/v2/discovery/apps%s?addressLists=true&logins=true".formatted(app.id()),
-                        app.id().taskName().replace('.', '-') + ".marathon.mesos");
+                        app.definition().behavior().wording().mesosDnsNames()
+                                ? app.id().taskName().replace('.', '-') + ".marathon.mesos"
+                                : "");
         addControls(page);
         addProblems(page, explanation);
         progress.optional("deployment").ifPresent(deployment -> addDeployment(page, deployment, explanation));

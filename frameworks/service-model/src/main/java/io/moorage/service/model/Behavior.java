@@ -17,6 +17,7 @@ import java.util.Map;
  * @param staysFinished whether an instance that exits with code 0 is not replaced
  * @param singleInstance whether every setting that could run a second instance is rejected
  * @param startedDependencies the IDs of the dependencies that need only be running
+ * @param wording the words of the service's reports
  */
 public record Behavior(
         AddressVariables variables,
@@ -30,11 +31,23 @@ public record Behavior(
         boolean alwaysAwaitsHealth,
         boolean staysFinished,
         boolean singleInstance,
-        List<String> startedDependencies) {
+        List<String> startedDependencies,
+        Wording wording) {
 
     public static final String RESTART_LABEL = "MOORAGE_RESTART";
     public static final String SINGLE_INSTANCE_LABEL = "MARATHON_SINGLE_INSTANCE_APP";
     private static final String STARTED_DEPENDENCIES_LABEL = "MOORAGE_STARTED_DEPENDENCIES";
+
+    /**
+     * The words that the author of a definition knows.
+     *
+     * @param mesosDnsNames whether reports have the service's names in Mesos-DNS, which serves them in any case
+     * @param stopOldFirst the setting with which an update stops the old instances first
+     */
+    public record Wording(boolean mesosDnsNames, String stopOldFirst) {
+        private static final Wording STANDARD = new Wording(false, "'update: {keep: 0%}'");
+        private static final Wording MARATHON = new Wording(true, "upgradeStrategy.minimumHealthCapacity to 0");
+    }
 
     public Behavior {
         startedDependencies = List.copyOf(startedDependencies);
@@ -54,7 +67,8 @@ public record Behavior(
                 false,
                 staysFinished(labels),
                 singleInstance(labels),
-                startedDependencies(labels));
+                startedDependencies(labels),
+                Wording.STANDARD);
     }
 
     static Behavior marathon(AddressVariables variables, Map<String, String> labels) {
@@ -70,7 +84,8 @@ public record Behavior(
                 true,
                 staysFinished(labels),
                 singleInstance(labels),
-                startedDependencies(labels));
+                startedDependencies(labels),
+                Wording.MARATHON);
     }
 
     private static boolean staysFinished(Map<String, String> labels) {

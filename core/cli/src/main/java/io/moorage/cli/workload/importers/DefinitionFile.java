@@ -177,8 +177,7 @@ public final class DefinitionFile {
         if (node.isArray()) {
             node.forEach(element -> collect(element, group, line));
         } else if (!(node instanceof ObjectNode object)) {
-            throw new InvalidTextException(
-                    line, "expected a JSON or YAML definition, such as {\"id\": \"/web\", \"cmd\": \"...\"}");
+            throw new InvalidTextException(line, "expected a JSON or YAML definition; 'moor init' writes one");
         } else if (FieldTable.selects(node)) {
             if (!group.isEmpty()) {
                 throw new InvalidTextException(

@@ -29,7 +29,7 @@ public record ServiceGroup(MasterClient master, JsonNode json) {
         if (answer.notFound() || answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
             return Optional.empty();
         }
-        answer.orFail("Cannot read group '%s'.".formatted(id), "List the apps with 'moor ps'.");
+        answer.orFail("Cannot read group '%s'.".formatted(id), "List the services with 'moor ps'.");
         // The route also resolves '..', and serves lists at '/apps' and '/versions'.
         return Optional.of(new ServiceGroup(master, answer.json()))
                 .filter(group -> group.id().equals(id));
@@ -58,7 +58,7 @@ public record ServiceGroup(MasterClient master, JsonNode json) {
                 .flatMap(report -> Json.texts(report.json().path("afterRemoval")).stream())
                 .toList();
         verb.answer(master.delete(GROUPS + id() + "?force=true&wipe=" + purge)
-                .orFail("Cannot remove group '%s'.".formatted(id()), "Remove its apps and pods one by one.")
+                .orFail("Cannot remove group '%s'.".formatted(id()), "Remove its services one by one.")
                 .json());
         for (var member : members) {
             verb.say("Removed %s.".formatted(member.path("id").asText()));

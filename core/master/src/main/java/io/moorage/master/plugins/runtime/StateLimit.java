@@ -81,7 +81,7 @@ public record StateLimit(long maxBytes) {
     private String message(long usedBytes) {
         return String.format(
                 Locale.ROOT,
-                "Cannot store the change: the master's state is full (%.1f MiB, limit %.1f MiB). Delete apps or jobs (history is trimmed automatically), "
+                "Cannot store the change: the master's state is full (%.1f MiB, limit %.1f MiB). Remove services or jobs (history is trimmed automatically), "
                         + "or restart the masters with a larger heap (MOOR_JAVA_OPTS=-Xmx<size>).",
                 (double) usedBytes / MIB,
                 (double) maxBytes / MIB);

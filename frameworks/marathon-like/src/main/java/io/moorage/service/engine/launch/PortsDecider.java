@@ -24,8 +24,9 @@ public final class PortsDecider implements Decider<Candidate> {
                             old.agentId().equals(offer.agentId()) && old.ports().contains(port))) {
                 var advice = app.lifecycle().upgrade().minimumHealthCapacity() == 0
                         ? ""
-                        : "; set upgradeStrategy.minimumHealthCapacity to 0 to stop the old instance first";
-                return no("the app's old instance holds port %d on agent %s%s".formatted(port, offer.label(), advice));
+                        : "; set %s to stop the old instance first"
+                                .formatted(app.behavior().wording().stopOldFirst());
+                return no("an old instance holds port %d on agent %s%s".formatted(port, offer.label(), advice));
             }
         }
         if (!missing.isEmpty()) {
