@@ -36,6 +36,8 @@ class CausesEndToEndTest {
 
     @Test
     void shouldLeadWithTheQuotaForEveryKindAndATeamsToken() throws Exception {
+        assertThat(operator.moor("quota", "set", "blue", "--limit", "cpu=1").errors())
+                .contains("the cluster has no resource 'cpu'");
         operator.moor("quota", "set", "blue", "--limit", "cpus=1");
         var blue = TokenHolder.create(up, "blue --role blue");
         var cause = "Role 'blue' has a quota limit of 1 cpus and is using 0;";

@@ -55,7 +55,7 @@ public final class QuotaVerb extends RoleVerb {
     @Option(
             names = "--force",
             description =
-                    "for set: apply even if guarantees exceed cluster capacity or the role is already over the limit")
+                    "for set: apply even if a resource is unknown, guarantees exceed capacity or the role is over the limit")
     private boolean force;
 
     public QuotaVerb(Invocation invocation) {

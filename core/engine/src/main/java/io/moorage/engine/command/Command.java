@@ -208,8 +208,10 @@ public sealed interface Command {
      * @param quotas {@link Quota#NONE} takes a role's away
      * @param force also where the cluster has less than is promised, or a role holds more than it may
      * @param kept the part of each role's stored quota that stays in place of the given one
+     * @param checksNames whether a resource that the cluster does not know needs {@code force}; Mesos accepts any name
      */
-    record SetQuotas(Ticket ticket, Map<Role, Quota> quotas, boolean force, Kept kept) implements Command {
+    record SetQuotas(Ticket ticket, Map<Role, Quota> quotas, boolean force, Kept kept, boolean checksNames)
+            implements Command {
         /** A part of a quota. */
         public enum Kept {
             NOTHING,
@@ -222,7 +224,7 @@ public sealed interface Command {
         }
 
         public SetQuotas(Ticket ticket, Map<Role, Quota> quotas, boolean force) {
-            this(ticket, quotas, force, Kept.NOTHING);
+            this(ticket, quotas, force, Kept.NOTHING, false);
         }
     }
 

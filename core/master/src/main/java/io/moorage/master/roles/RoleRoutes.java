@@ -118,7 +118,7 @@ public final class RoleRoutes implements Feature {
                 ? Command.SetQuotas.Kept.GUARANTEES
                 : request.limits().isEmpty() ? Command.SetQuotas.Kept.LIMITS : Command.SetQuotas.Kept.NOTHING;
         return new Command.SetQuotas(
-                ticket, Map.of(call.role(), quota), request.force().orElse(false), kept);
+                ticket, Map.of(call.role(), quota), request.force().orElse(false), kept, true);
     }
 
     private static RoleApi.WeightList weights(ClusterState state) {

@@ -29,7 +29,7 @@ public final class RoleApi {
     public static final Operation<QuotaRequest, Empty> SET_QUOTA = Operation.put(
                     "/quota/{role*}", WRITE, "Set a role's quota")
             .accepts(QuotaRequest.class)
-            .or(409, "The guarantees would exceed the cluster's capacity.", schema("Message"))
+            .or(409, "The guarantees would exceed the capacity, or a resource is unknown.", schema("Message"))
             .commits();
 
     public static final Operation<Empty, Empty> REMOVE_QUOTA =
@@ -86,7 +86,7 @@ public final class RoleApi {
             @Field(value = "If omitted, they stay as they are.", expected = AMOUNTS)
             Optional<Map<String, Double>> limits,
 
-            @Field("Allows guarantees above the capacity of the cluster.")
+            @Field("Allows guarantees above the capacity of the cluster, and resources that it does not know.")
             Optional<Boolean> force) {}
 
     public record WeightList(List<Weight> weights) {}

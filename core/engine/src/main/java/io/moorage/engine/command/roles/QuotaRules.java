@@ -5,10 +5,12 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
 import io.moorage.engine.command.View;
+import io.moorage.engine.command.resources.ResourceNames;
 import io.moorage.engine.state.Holdings;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.VolumeDisk;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,9 +18,14 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Why the quotas of a cluster would not do; each rule is one method, and the first that says no is told. */
 final class QuotaRules {
+    private static final List<String> STANDARD_NAMES =
+            List.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.GPUS);
+    private static final int LISTED_MAX = 50;
+
     private final View view;
     private final Map<Role, Quota> asked;
     private final SortedMap<Role, Quota> wanted = new TreeMap<>(Role.BY_TREE);
@@ -45,8 +52,35 @@ final class QuotaRules {
     }
 
     /** What an operator may still want. */
-    Optional<String> unwise(Holdings holdings) {
-        return capacity().or(() -> heldAlready(holdings));
+    Optional<String> unwise(Holdings holdings, boolean checksNames) {
+        var unknown = checksNames ? unknownResource() : Optional.<String>empty();
+        return unknown.or(this::capacity).or(() -> heldAlready(holdings));
+    }
+
+    /** A limit on a misspelt name would limit nothing. A name that the role's quota already has stays valid. */
+    private Optional<String> unknownResource() {
+        var known = ResourceNames.known(view.state());
+        for (var entry : asked.entrySet()) {
+            var stored = names(view.decided().role(entry.getKey()).quota()).toList();
+            var unknown = names(entry.getValue())
+                    .filter(name -> !stored.contains(name) && known.problem(name, false).isPresent())
+                    .findFirst();
+            if (unknown.isPresent()) {
+                var names = Stream.of(STANDARD_NAMES, known.ofCluster(), known.ofAgents())
+                        .flatMap(List::stream)
+                        .distinct()
+                        .limit(LISTED_MAX)
+                        .toList();
+                return Optional.of(
+                        "Cannot set the quota of role '%s': the cluster has no resource '%s'. It has %s. Correct the name, or force the update."
+                                .formatted(entry.getKey().value(), unknown.get(), String.join(", ", names)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Stream<String> names(Quota quota) {
+        return Stream.concat(quota.guarantees().keySet().stream(), quota.limits().keySet().stream());
     }
 
     private Optional<String> defaultRole() {

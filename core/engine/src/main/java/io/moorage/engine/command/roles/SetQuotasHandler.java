@@ -33,7 +33,7 @@ public final class SetQuotasHandler implements Handler<SetQuotas> {
             return new Result.Refusal(RefusalCode.CALLER_INVALID, wrong.get());
         }
         var holdings = Holdings.of(view.state());
-        var unwise = command.force() ? Optional.<String>empty() : rules.unwise(holdings);
+        var unwise = command.force() ? Optional.<String>empty() : rules.unwise(holdings, command.checksNames());
         if (unwise.isPresent()) {
             return new Result.Refusal(RefusalCode.OPERATOR_OVERCOMMITTED, unwise.get());
         }

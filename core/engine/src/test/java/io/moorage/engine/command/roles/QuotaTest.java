@@ -293,6 +293,30 @@ class QuotaTest {
     }
 
     @Test
+    void shouldRejectAMisspeltResourceUnlessItIsForcedStoredOrSetThroughMesos() {
+        var misspelt = new Quota(new TreeMap<>(), new TreeMap<>(Map.of("cpu", Scalar.of(2))));
+
+        setChecked(misspelt, false);
+
+        assertThat(refusal().sentence())
+                .isEqualTo(
+                        "Cannot set the quota of role 'eng': the cluster has no resource 'cpu'. It has cpus, mem, disk, gpus. Correct the name, or force the update.");
+        assertThat(scene.state().decided().role(ENG).quota()).isEqualTo(Quota.NONE);
+
+        set("mesos", misspelt);
+        setChecked(misspelt, true);
+        var more = new Quota(new TreeMap<>(), new TreeMap<>(Map.of("cpu", Scalar.of(3), "gpus", Scalar.of(1))));
+        setChecked(more, false);
+
+        assertThat(scene.state().decided().role(new Role("mesos")).quota()).isEqualTo(misspelt);
+        assertThat(scene.state().decided().role(ENG).quota()).isEqualTo(more);
+    }
+
+    private void setChecked(Quota quota, boolean force) {
+        scene.submit(new SetQuotas(TICKET, Map.of(ENG, quota), force, SetQuotas.Kept.NOTHING, true));
+    }
+
+    @Test
     void shouldRefuseToPromiseMoreThanTheClusterHasUnlessForced() {
         // given
         scene.agent("host1");
