@@ -89,6 +89,18 @@ class FollowingVerbsTest {
     }
 
     @Test
+    void shouldPassOverAnInstanceThatNeverStartedForThePreviousLog() throws IOException {
+        service();
+        var neverStarted = run(SECOND, "failed").replaceFirst("\"startedAt\":\"[^\"]+\",", "");
+        master.answer(HISTORY, 200, page(neverStarted, run("web.old", "failed")));
+        master.answer(file("web.old"), 200, "crash\n");
+
+        var result = terminal.run("logs", "/web", "--previous");
+
+        assertThat(result.output()).as(result.errors()).isEqualTo("crash\n");
+    }
+
+    @Test
     void shouldStopFollowingAServiceThatStaysFinished() throws IOException {
         // given a service that is suspended at first
         service();

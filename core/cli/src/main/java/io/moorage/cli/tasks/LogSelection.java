@@ -33,7 +33,7 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
         }
         var shown = target.sandboxes();
         if (target.replacesTasks()) {
-            history().lastExit().stream()
+            history().lastExit(LogSelection::ran).stream()
                     .limit(1)
                     .filter(run -> run.failed()
                             && !isAmong(run, shown)
@@ -62,11 +62,11 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
                     .flatMap(own -> before(own).stream())
                     .toList();
         } else if (target.replacesTasks()) {
-            found = history.lastExit();
+            found = history.lastExit(LogSelection::ran);
         } else {
             var shown = target.sandboxes();
             found = history.with("limit", SEARCHED_MAX).page().tasks().stream()
-                    .filter(run -> !isAmong(run, shown))
+                    .filter(run -> ran(run) && !isAmong(run, shown))
                     .limit(1)
                     .toList();
         }
@@ -155,7 +155,7 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
     private FailedException noPrevious() {
         return FailedException.refused(
                 "No previous log for '%s'.".formatted(target.id()),
-                "The task history has no earlier task.",
+                "The task history has no earlier task that started.",
                 "Leave out --previous to read the current log.");
     }
 }

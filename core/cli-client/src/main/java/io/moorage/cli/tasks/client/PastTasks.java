@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -81,7 +82,12 @@ public final class PastTasks {
 
     /** Returns the task that ended last, with the others of its pod or gang. Failed ones come first. */
     public List<TaskRun> lastExit() {
-        var runs = latest(MEMBERS_MAX);
+        return lastExit(any -> true);
+    }
+
+    /** Does the same among the wanted tasks. */
+    public List<TaskRun> lastExit(Predicate<TaskRun> wanted) {
+        var runs = latest(MEMBERS_MAX).stream().filter(wanted).toList();
         var gang = runs.stream().findFirst().flatMap(run -> run.request().gang());
         return runs.stream()
                 .limit(gang.isPresent() ? MEMBERS_MAX : 1)
