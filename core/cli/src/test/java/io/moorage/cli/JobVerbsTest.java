@@ -95,14 +95,17 @@ class JobVerbsTest {
     @Test
     void shouldRunKillAndRemoveAJob() {
         // given
-        master.answer("POST " + KIND + "/nightly", 200, "{}").answer("DELETE " + KIND + "/nightly", 200, "{}");
+        master.answer("POST " + KIND + "/nightly", 200, "{\"message\":\"Done.\"}")
+                .answer("DELETE " + KIND + "/nightly", 200, "{}");
 
         // when, then
-        assertThat(terminal.run("jobs", "nightly", "--now").output()).contains("was triggered");
-        assertThat(terminal.run("jobs", "nightly", "--kill").output()).contains("is being killed");
+        assertThat(terminal.run("jobs", "nightly", "--now").output()).isEqualTo("cron:nightly: Done.\n");
+        assertThat(terminal.run("jobs", "nightly", "--kill", "-o", "json").json())
+                .hasToString("{\"name\":\"nightly\"}");
         assertThat(terminal.run("jobs", "nightly", "--rm").output()).contains("was removed");
         assertThat(terminal.run("jobs", "nightly", "--rm", "--now").exitCode()).isEqualTo(2);
         assertThat(master.requests())
+                .map(request -> request.replaceFirst("&.*", ""))
                 .contains("POST " + KIND + "/nightly?action=run", "POST " + KIND + "/nightly?action=kill");
     }
 
@@ -125,11 +128,15 @@ class JobVerbsTest {
 
     @Test
     void shouldSuspendAndResumeAJobAlsoIfItIsInThatStateAlready() {
-        master.answer("POST " + KIND + "/nightly?action=pause", 200, "{}")
-                .answer("POST " + KIND + "/nightly?action=resume", 409, "{\"message\":\"It is not paused.\"}");
+        master.answer("POST " + KIND + "/nightly", 200, "{\"message\":\"Paused nightly.\"}");
 
-        assertThat(terminal.run("jobs", "nightly", "--suspend").output()).contains("is suspended");
-        assertThat(terminal.run("jobs", "nightly", "--resume").output()).contains("was resumed");
+        assertThat(terminal.run("jobs", "nightly", "--suspend").output()).contains("Paused nightly.");
+        assertThat(terminal.run("jobs", "nightly", "--resume").output()).contains("is not suspended");
+        assertThat(master.requests())
+                .filteredOn(request -> request.startsWith("POST"))
+                .singleElement()
+                .asString()
+                .contains("action=pause");
         assertThat(terminal.run("jobs", "nightly", "--suspend", "--resume").exitCode())
                 .isEqualTo(2);
     }

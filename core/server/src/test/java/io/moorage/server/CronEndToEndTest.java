@@ -113,7 +113,7 @@ class CronEndToEndTest {
                 () -> terminal.run("logs", name).output().contains("a=b"));
         assertThat(terminal.run("jobs", name, "--backfill", "2020-01-01", "2020-01-02")
                         .output())
-                .contains("slots: 2");
+                .contains("Running 2 of the past slots");
         up.await(
                 "the last slot is printed",
                 () -> terminal.run("logs", name).output().contains("1577923200000"));

@@ -38,7 +38,7 @@ class InitVerbTest {
             }
             // In the first minute after a slot, the new job is already running that slot.
             var started = terminal.run("jobs", "my-cron", "--now");
-            assertThat(started.output() + started.errors()).containsAnyOf("was triggered", "still active");
+            assertThat(started.output() + started.errors()).containsAnyOf("Started a run", "still active");
 
             // then
             assertThat(terminal.run("ps").output()).contains("my-service", "my-cron", "my-batch");

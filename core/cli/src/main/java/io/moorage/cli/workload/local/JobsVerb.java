@@ -1,11 +1,13 @@
 package io.moorage.cli.workload.local;
 
-import io.moorage.cli.client.Answer;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.workload.kind.Actions;
+import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Revocability;
 import java.util.ArrayList;
@@ -70,7 +72,7 @@ public final class JobsVerb extends AskingVerb {
     }
 
     @Override
-    protected ExitCode run() {
+    protected ExitCode run() throws InterruptedException {
         checkUsage();
         var kind = KindClient.at(master(), "cron");
         var commands = new KindCommands(this, kind);
@@ -85,19 +87,18 @@ public final class JobsVerb extends AskingVerb {
             }
             parameters.forEach(
                     (key, value) -> input.withObjectProperty("parameters").put(key, value));
-            report(kind.act(name, "run", input), "was triggered");
+            act(kind, "run", input);
         } else if (!wish.backfill.isEmpty()) {
-            backfill(kind);
+            act(kind, "backfill", Json.object().put("from", wish.backfill.getFirst()).put("to", wish.backfill.getLast()));
         } else if (wish.cancelBackfill) {
-            report(kind.act(name, "cancel-backfill", Json.object()), "has no pending backfill now");
-        } else if (wish.suspend) {
-            setPaused(kind, true, "is suspended: pending runs are cancelled and running tasks continue");
-        } else if (wish.resume) {
-            setPaused(kind, false, "was resumed");
+            act(kind, "cancel-backfill", Json.object());
+        } else if (wish.suspend || wish.resume) {
+            setPaused(kind, wish.suspend);
         } else if (wish.kill) {
-            report(kind.act(name, "kill", Json.object()), "is being killed");
+            act(kind, "kill", Json.object());
         } else if (wish.remove) {
-            report(kind.delete(name), "was removed");
+            kind.delete(name).orFail("Cannot remove job '%s'.".formatted(name), "List the jobs with 'moor jobs'.");
+            report("was removed");
         } else {
             show(commands);
         }
@@ -119,12 +120,11 @@ public final class JobsVerb extends AskingVerb {
     }
 
     /** Unlike the actions, the flags accept a job that is in the wanted state already. */
-    private void setPaused(KindClient kind, boolean paused, String done) {
-        var answer = kind.act(name, paused ? "pause" : "resume", Json.object());
-        if (answer.conflict() && kind.get(name).json().path("paused").asBoolean() == paused) {
-            report(done);
+    private void setPaused(KindClient kind, boolean paused) throws InterruptedException {
+        if (kind.get(name).json().path("paused").asBoolean() == paused) {
+            report(paused ? "is already suspended" : "is not suspended");
         } else {
-            report(answer, done);
+            act(kind, paused ? "pause" : "resume", Json.object());
         }
     }
 
@@ -144,28 +144,13 @@ public final class JobsVerb extends AskingVerb {
         }
     }
 
-    private void backfill(KindClient kind) {
-        var times = Json.object().put("from", wish.backfill.getFirst()).put("to", wish.backfill.getLast());
-        var range = kind.act(name, "backfill", times)
-                .orFail("Cannot start the backfill.", "See the job with 'moor jobs %s'.".formatted(name))
-                .json()
-                .path("output");
-        answer(range);
-        say("Backfilling job '%s' from %s to %s (slots: %d)."
-                .formatted(
-                        name,
-                        range.path("from").asText(),
-                        range.path("to").asText(),
-                        range.path("slots").asInt()));
+    private void act(KindClient kind, String action, JsonNode input) throws InterruptedException {
+        var run = new Actions(kind, name).perform(this, action, input, new ChangeOptions(), false);
+        answer(run.path("output").isEmpty() ? Json.object().put("name", name) : run.path("output"));
     }
 
-    private void report(Answer change, String done) {
-        change.orFail("Cannot update job '%s'.".formatted(name), "List the jobs with 'moor jobs'.");
-        report(done);
-    }
-
-    private void report(String done) {
+    private void report(String state) {
         answer(Json.object().put("name", name));
-        say("Job '%s' %s.".formatted(name, done));
+        say("Job '%s' %s.".formatted(name, state));
     }
 }
