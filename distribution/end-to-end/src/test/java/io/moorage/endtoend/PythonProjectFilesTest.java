@@ -74,6 +74,22 @@ class PythonProjectFilesTest {
     }
 
     @Test
+    void shouldIgnoreOtherSystemsForAScriptAndBesideSettingsAndResolveOnlyOnce() throws IOException {
+        python.wheels.publish("portable", "1", "absent; sys_platform == 'win32'");
+        var shell = python.shell("portable");
+        shell.output("""
+                printf '[[index]]\\nurl = "http://%s/simple"\\ndefault = true\\n' $INDEX >uv.toml; echo portable >r.txt
+                printf '# /// script\\n# dependencies = ["portable"]\\n# ///\\n' >main.py
+                """);
+
+        assertThat(shell.output("moor batch run --python main.py -- portable")).contains("portable 1");
+        assertThat(shell.output("moor batch run --python r.txt -- portable")).contains("Resolving", "portable 1");
+        assertThat(shell.output("moor batch run --python r.txt -- portable"))
+                .contains("portable 1")
+                .doesNotContain("Resolving");
+    }
+
+    @Test
     void shouldNameTheVariableThatSearchesAllIndexes() throws IOException {
         var extra = new TestWheels(python.cluster.home().resolve("extra"));
         var old = extra.publish("both", "1");

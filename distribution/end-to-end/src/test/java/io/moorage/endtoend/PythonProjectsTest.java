@@ -61,7 +61,8 @@ class PythonProjectsTest {
                 .contains("base 1", "option 1", "linter: not found");
         assertThat(shell.run("sed -i s/.base./'\"base>1\"'/ pyproject.toml; moor batch run --python uv.lock -- base")
                         .output())
-                .contains("needs to be updated");
+                .contains("needs to be updated")
+                .doesNotContain("--locked");
         assertThat(shell.output("moor batch run --python pyproject.toml -- base"))
                 .contains("base 2");
     }

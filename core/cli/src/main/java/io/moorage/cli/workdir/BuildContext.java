@@ -30,18 +30,20 @@ public record BuildContext(LocalBundle bundle, String dockerfile) {
     private static final Pattern COPIES_DEFINITION = Pattern.compile("(?m)^(?![ \\t]*+#).*(moorage|\\*)\\.(y|\\*)");
     private static final Pattern NAMES_ENV_FILE = Pattern.compile("(?<![\\w.])\\.env[\\w.*-]*");
 
-    /** Reads the directory. Sends none of it. */
-    public static BuildContext of(Verb verb, MasterClient master, Path directory, Path dockerfile) {
+    /** Reads the directory, without the {@code omitted} paths unless an ignore file includes them. Sends none of it. */
+    public static BuildContext of(
+            Verb verb, MasterClient master, Path directory, Path dockerfile, List<String> omitted) {
         var path = new ArrayList<String>();
         var bundle = new LocalBundle(verb, master, directory, IGNORE_FILE, () -> {
-            var entries = scan(directory, dockerfile, verb::warn);
+            var entries = scan(directory, dockerfile, omitted, verb::warn);
             path.add(pathOf(dockerfile.toRealPath(), entries).orElseThrow());
             return entries;
         });
         return new BuildContext(bundle, path.getFirst());
     }
 
-    static List<LocalEntry> scan(Path directory, Path dockerfile, Consumer<String> warnings) throws IOException {
+    static List<LocalEntry> scan(Path directory, Path dockerfile, List<String> omitted, Consumer<String> warnings)
+            throws IOException {
         if (!Files.isRegularFile(dockerfile)) {
             throw FailedException.refused(
                     "Cannot build the directory '%s'.".formatted(directory),
@@ -50,8 +52,8 @@ public record BuildContext(LocalBundle bundle, String dockerfile) {
         }
         var specific = dockerfile.resolveSibling(dockerfile.getFileName() + IGNORE_FILE);
         boolean hasSpecific = Files.exists(specific);
-        var rules =
-                rules(hasSpecific ? specific : directory.resolve(IGNORE_FILE)).after(defaults(dockerfile));
+        var rules = rules(hasSpecific ? specific : directory.resolve(IGNORE_FILE))
+                .after(defaults(dockerfile, omitted));
         var entries = new ArrayList<LocalEntry>();
         for (var entry :
                 DirectoryScan.of(directory, rules, Instant.now(), warnings).reversed()) {
@@ -76,7 +78,7 @@ public record BuildContext(LocalBundle bundle, String dockerfile) {
     }
 
     /** An edit of the definition must not change the image, unless the Dockerfile names that file. It can also name {@link EnvFiles}. */
-    private static DockerIgnore defaults(Path dockerfile) throws IOException {
+    private static DockerIgnore defaults(Path dockerfile, List<String> omitted) throws IOException {
         try (var in = Files.newInputStream(dockerfile)) {
             var text = new String(in.readNBytes(IGNORE_BYTES_MAX), StandardCharsets.ISO_8859_1);
             var requested = text.lines()
@@ -84,8 +86,11 @@ public record BuildContext(LocalBundle bundle, String dockerfile) {
                     .flatMap(line -> NAMES_ENV_FILE.matcher(line).results())
                     .map(name -> "\n!**/" + name.group())
                     .collect(Collectors.joining());
+            var others = omitted.stream()
+                    .map(path -> "\n" + path.replaceAll("[^\\w/]", "\\\\$0"))
+                    .collect(Collectors.joining());
             return DockerIgnore.parse(
-                    (COPIES_DEFINITION.matcher(text).find() ? "" : "moorage.yaml\nmoorage.yml") + requested);
+                    (COPIES_DEFINITION.matcher(text).find() ? "" : "moorage.yaml\nmoorage.yml") + others + requested);
         }
     }
 

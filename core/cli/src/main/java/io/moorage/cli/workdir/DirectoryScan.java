@@ -37,6 +37,7 @@ final class DirectoryScan {
     private final boolean unix;
 
     private List<String> named = List.of();
+    private List<String> omittedFromNamed = List.of();
 
     /** The directory that is being listed, out of which no link may lead. */
     private Path tree;
@@ -71,6 +72,7 @@ final class DirectoryScan {
             throws IOException {
         var scan = new DirectoryScan(selection.root().toRealPath(), now, warnings);
         scan.named = selection.paths();
+        scan.omittedFromNamed = selection.omitted();
         for (var path : selection.paths()) {
             scan.addNamed(path, new Git(environment, warnings));
         }
@@ -124,7 +126,12 @@ final class DirectoryScan {
             addDirectory(path);
         }
         tree = real;
-        visit(real, path.isEmpty() ? "" : path + "/", Exclusions.of(real, List.of(), git));
+        var base = path.isEmpty() ? "" : path + "/";
+        var omitted = omittedFromNamed.stream()
+                .filter(file -> file.startsWith(base))
+                .map(file -> file.substring(base.length()))
+                .toList();
+        visit(real, base, Exclusions.of(real, omitted, git));
     }
 
     private void addGenerated(String path, String text) {

@@ -93,11 +93,11 @@ public final class LocalImage {
             throw FailedException.refused(
                     failure,
                     "It is built for %s, and agents run Linux.".formatted(config.platform()),
-                    "Build it with --platform %s.".formatted(wanted));
+                    "Build it with 'docker build --platform %s'.".formatted(wanted));
         }
         if (!config.runsOn(architecture)) {
             verb.warn(
-                    "Image '%s' is built for %s, and the master is %s. Unless its agents differ, build it with --platform %s."
+                    "Image '%s' is built for %s, and the master is %s. Unless its agents differ, build it with 'docker build --platform %s'."
                             .formatted(name, config.platform(), wanted, wanted));
         }
     }

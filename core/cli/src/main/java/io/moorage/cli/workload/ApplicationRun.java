@@ -20,6 +20,7 @@ import io.moorage.cli.workload.kind.ReleaseFollower;
 import io.moorage.cli.workload.local.JobOutputs;
 import io.moorage.cli.workload.local.PreparationJobs;
 import io.moorage.cli.workload.prepare.Preparations;
+import io.moorage.cli.workload.prepare.VariableFiles;
 import io.moorage.workload.child.Owner;
 import io.moorage.workload.variables.Variables;
 import java.time.Duration;
@@ -48,11 +49,18 @@ final class ApplicationRun {
     private final Optional<Environment> environment;
     private final List<PartResults.Part> parts;
     private final VolumeSharing sharing;
+    private final VariableFiles variableFiles;
     private boolean repeated;
 
     /** The {@code request} has the application's own fields. The definitions become its parts. */
     ApplicationRun(
-            AskingVerb verb, ObjectNode request, List<Definition> definitions, RunSequence.Flags flags, Outage outage) {
+            AskingVerb verb,
+            ObjectNode request,
+            List<Definition> definitions,
+            RunSequence.Flags flags,
+            Outage outage,
+            VariableFiles variableFiles) {
+        this.variableFiles = variableFiles;
         this.verb = verb;
         this.request = request;
         this.flags = flags;
@@ -144,8 +152,8 @@ final class ApplicationRun {
             addAdopted();
             return true;
         });
-        var preparations =
-                new Preparations(verb, verb.master(), new PreparationJobs(verb, verb.master()), dryRun, false);
+        var preparations = new Preparations(
+                verb, verb.master(), new PreparationJobs(verb, verb.master()), dryRun, false, variableFiles);
         var local = parts.stream()
                 .filter(part -> preparations.hasLocalInputs(part.definition()))
                 .toList();

@@ -22,6 +22,7 @@ import io.moorage.cli.workload.kind.Release;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.local.PreparationJobs;
 import io.moorage.cli.workload.prepare.Preparations;
+import io.moorage.cli.workload.prepare.VariableFiles;
 import io.moorage.workload.format.FieldTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -242,7 +243,9 @@ public final class RunVerb extends AskingVerb {
                     "Retry without --force.");
         }
         expandPassedVariables(definitions);
-        new Preparations(this, master(), new PreparationJobs(this, master()), dryRun, replace).resolve(definitions);
+        var variableFiles = new VariableFiles(variables.files(definitions));
+        new Preparations(this, master(), new PreparationJobs(this, master()), dryRun, replace, variableFiles)
+                .resolve(definitions);
         var flags = flags();
         master().get("/health"); // Without any master, the command fails at once.
         warnOfHosts(definitions);
@@ -348,7 +351,8 @@ public final class RunVerb extends AskingVerb {
 
     private ApplicationRun application(ObjectNode request, List<Definition> definitions) {
         master().get("/health"); // Without any master, the command fails at once.
-        return new ApplicationRun(this, request, definitions, flags(), outage());
+        return new ApplicationRun(
+                this, request, definitions, flags(), outage(), new VariableFiles(variables.files(definitions)));
     }
 
     private ObjectNode ownedBy(String name) {

@@ -46,6 +46,16 @@ class BuildContextTest {
     }
 
     @Test
+    void shouldLeaveOutOmittedFilesUnlessTheIgnoreFileIncludesThem() throws IOException {
+        write(".dockerignore", "!lib/d.txt");
+
+        assertThat(BuildContext.scan(context, dockerfile, List.of("b.txt", "lib/d.txt"), warnings::add))
+                .map(entry -> entry.header().path())
+                .filteredOn(path -> path.endsWith(".txt"))
+                .containsExactly("lib/d.txt", "lib/in/b.txt");
+    }
+
+    @Test
     void shouldSendOnlyTheFilesOfVariablesThatTheBuildNames() throws IOException {
         for (var file : List.of(".env", ".env.production", "lib/.env.test", "lib/.env.local")) {
             write(file, "");
@@ -53,7 +63,7 @@ class BuildContextTest {
         write("Dockerfile", "FROM scratch\n# .env\nRUN echo process.env\nCOPY .env.production .env.local /");
         write(".dockerignore", "!lib/.env.test\n**/*.local");
 
-        assertThat(BuildContext.scan(context, dockerfile, warnings::add))
+        assertThat(BuildContext.scan(context, dockerfile, List.of(), warnings::add))
                 .map(entry -> entry.header().path())
                 .filteredOn(path -> path.contains(".env"))
                 .containsExactly(".env.production", "lib/.env.test");
@@ -213,7 +223,7 @@ class BuildContextTest {
     }
 
     private List<String> paths() throws IOException {
-        return BuildContext.scan(context, dockerfile, warnings::add).stream()
+        return BuildContext.scan(context, dockerfile, List.of(), warnings::add).stream()
                 .map(LocalEntry::header)
                 .map(BundleEntry::path)
                 .toList();

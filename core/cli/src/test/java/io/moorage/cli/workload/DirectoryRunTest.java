@@ -145,6 +145,34 @@ class DirectoryRunTest {
     }
 
     @Test
+    void shouldSendTheSameCodeWhicheverFileOfVariablesIsNamedOrEdited() throws IOException {
+        master.answer("GET /moorage/v1/bundle-limits", 200, "{'bundleBytes': 9999, 'quotaBytes': 9999, 'defaultRole': '*'}");
+        master.write("shop/a.yaml", "{moorage: 1, kind: service, id: a, workdir: ., command: '${var.A} ${var.B:-b}'}");
+        master.write("shop/vars/settings.yaml", "A: 1\nown: 1\n");
+        var prod = master.write("shop/vars/prod.yaml", "A: 1\n");
+        var staging = master.write("shop/vars/staging.yaml", "A: 2\nB: 2\n");
+        var first = workdir(prod);
+
+        master.write("shop/vars/prod.yaml", "A: 3\n");
+        master.write("shop/vars/staging.yaml", "A: 4\nB: 4\n");
+
+        assertThat(workdir(prod)).isEqualTo(first).isEqualTo(workdir(staging));
+        assertThat(run("shop", "--dry-run", "--var-file", prod).errors())
+                .contains("only with '!FILE' in .moorignore: 'vars/prod.yaml', 'vars/staging.yaml'.");
+
+        master.write("shop/vars/settings.yaml", "A: 1\nown: 2\n");
+
+        assertThat(workdir(prod)).isNotEqualTo(first);
+    }
+
+    private String workdir(String variables) {
+        var result = run("shop", "--dry-run", "--var-file", variables);
+        var workdir = master.lastBody().at("/parts/0/workdir").asText();
+        assertThat(workdir).as(result.errors()).hasSizeGreaterThan(".".length());
+        return workdir;
+    }
+
+    @Test
     void shouldRejectAMalformedFileOfVariables() throws IOException {
         master.write("shop/a.yaml", crew("a"));
 

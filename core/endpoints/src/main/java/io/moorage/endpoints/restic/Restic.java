@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -32,6 +33,9 @@ public record Restic(RestBackend backend, String password, Path directory, boole
     private static final int OUTPUT_BYTES_MAX = 1 << 20;
     private static final int CAUSE_LENGTH_MAX = 600;
     private static final long CHECK_MILLIS = 200;
+
+    /** The end of a message, from the clause that recommends a command of restic. Nobody runs those by hand. */
+    private static final Pattern OWN_ADVICE = Pattern.compile("(^|[.,;]\\s)[^.,;]*`(restic \\w|unlock`).*");
 
     /** How a run ended, with the start of its output. */
     public record Result(int status, String output, String errors) {
@@ -50,6 +54,8 @@ public record Restic(RestBackend backend, String password, Path directory, boole
                     .map(Result::message)
                     // The rest tells the reader to repair the repository by hand, which is the leader's job.
                     .takeWhile(message -> !message.contains("troubleshooting guide"))
+                    .map(message -> OWN_ADVICE.matcher(message).replaceFirst(""))
+                    .filter(message -> !message.isBlank())
                     .collect(Collectors.joining("; "))
                     .replaceAll("\\p{Cc}", " ");
             return text.substring(0, Math.min(text.length(), CAUSE_LENGTH_MAX));

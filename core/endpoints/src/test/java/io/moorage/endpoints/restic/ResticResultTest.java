@@ -15,4 +15,16 @@ class ResticResultTest {
 
         assertThat(new Restic.Result(1, "", errors).cause()).isEqualTo("pack 12 contains 2 errors");
     }
+
+    @Test
+    void shouldLeaveResticsCommandsOutOfTheCause() {
+        var errors = """
+                repository is already locked by PID 7
+                the `unlock` command can be used to remove stale locks
+                Duplicate packs are non-critical, you can run `restic repair index' to correct this.
+                """;
+
+        assertThat(new Restic.Result(1, "", errors).cause())
+                .isEqualTo("repository is already locked by PID 7; Duplicate packs are non-critical");
+    }
 }

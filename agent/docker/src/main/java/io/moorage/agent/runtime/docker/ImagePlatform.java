@@ -19,7 +19,7 @@ final class ImagePlatform {
             var host = engine.info().path("Architecture").asText();
             return ImageConfig.isCompatible(image, host)
                     ? ""
-                    : ". Its image is built for linux/%1$s, and this agent is %2$s. Build it with --platform %2$s, or constrain the workload to other agents."
+                    : ". Its image is built for linux/%1$s, and this agent is %2$s. Build it for %2$s, or constrain the workload to other agents."
                             .formatted(image, ImageConfig.platformOf(host));
         } catch (EngineUnavailableException | DockerException unknown) {
             return "";

@@ -127,7 +127,7 @@ public final class StoredImages {
         if (!layout.config().runsOn(architecture)) {
             var platform = ImageConfig.platformOf(architecture);
             return Optional.of(
-                    "it is built for %s, and this agent is %s. Build it with --platform %s, or constrain the workload to other agents"
+                    "it is built for %s, and this agent is %s. Build it for %s, or constrain the workload to other agents"
                             .formatted(layout.config().platform(), platform, platform));
         }
         long bytes = layout.layers().stream()

@@ -140,7 +140,7 @@ class ContainerUserTest {
                 .isZero();
         try {
             assertThat(agent.events.exited(agent.launch(task(name, ":"))).message())
-                    .contains("built for linux/s390x", "--platform");
+                    .contains("built for linux/s390x", "Build it for linux/");
             assertThat(agent.events
                             .exited(agent.launch(task(TestEngine.IMAGE, "exit 1")))
                             .message())

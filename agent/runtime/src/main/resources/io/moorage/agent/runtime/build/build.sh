@@ -184,6 +184,6 @@ cp -- "context/$dockerfile" Dockerfile
 rm -f context/.moorage.Dockerfile
 for file in "${secrets[@]}"; do options+=("--secret=id=${file##*/},src=$file"); done
 
-# One stream keeps the steps and their errors in order.
+# One stream keeps the steps and their errors in order. A definition cannot pass the builder's flags.
 if [[ $builder == buildah ]]; then with_buildah "$first" "$second"; else with_docker "$first" "$second"; fi 2>&1 |
-  mask_secrets >&2
+  sed -u "s/Try adding .*--build-arg .* to the command line/Set it in 'build.args'/" | mask_secrets >&2

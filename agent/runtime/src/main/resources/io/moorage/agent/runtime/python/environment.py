@@ -28,23 +28,37 @@ FETCH_SECONDS_MAX = 60
 OPTION = re.compile(r"""(--[a-z-]+|-[a-z])[\s=]*["']?([^"']*)["']?""")
 HASH = re.compile(r"\s--hash[\s=]+(\w+):(\w+)")
 LOCKED_FILE = re.compile(r"^(?:sdist = |archive = |wheels = \[| +)\{ .*\n", re.MULTILINE)
+METADATA = re.compile(r"^# /// script\s*\n((?:#.*\n)*)# ///\s*$", re.MULTILINE)
 # uv's hints name its flags, for which a workload has only variables.
 FLAG = re.compile(r"`--(index-strategy|prerelease|allow-insecure-host|system-certs)(?:[ =]([^`]+))?`")
+# A requirements file can have these options, but a workload has no way to pass any other.
+FOREIGN_FLAG = re.compile(r"`[^`]*(?<![\w-])--(?!find-links|no-index|(extra-)?index-url|(no|only)-binary|hash)[a-z]")
 OBEYED = re.compile(r"Ignoring unsupported option .*`--(pre|trusted-host)`|hint: Pass `--(pre|trusted-host)`")
 
 
 def uv(directory: Path, *arguments: str) -> None:
     command = [os.environ["UV"], *arguments]
+    os.environ["UV_NO_WRAP"] = "1"
     with subprocess.Popen(command, cwd=directory, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
         for raw in process.stderr or ():
             line = raw.decode("utf-8", "replace")
             if not OBEYED.search(line):
-                print(FLAG.sub(as_variable, line).replace(f"file://{SOURCE}/", ""), end="", file=sys.stderr, flush=True)
+                print(reworded(line).replace(f"file://{SOURCE}/", ""), end="", file=sys.stderr, flush=True)
     code = process.returncode
     if code < 0:
         sys.exit(f"uv was killed by signal {-code}.")
     if code:
         sys.exit(code)
+
+
+def reworded(line: str) -> str:
+    """Replaces uv's flags with a workload's fields, and drops the sentences of a hint that cannot be followed."""
+    line = FLAG.sub(as_variable, line).replace("`--python-version`", "`python.version`")
+    line = line.replace(", but `--locked` was provided", "")
+    if "hint: " not in line or not FOREIGN_FLAG.search(line):
+        return line
+    kept = [sentence for sentence in re.split(r"(?<=\.) +", line.rstrip()) if not FOREIGN_FLAG.search(sentence)]
+    return " ".join(kept) + "\n" if kept else ""
 
 
 def as_variable(flag: re.Match[str]) -> str:
@@ -164,11 +178,37 @@ def restrict_to_linux(directory: Path) -> None:
     file.write_text(edited if count else f"{text}\n{table}\n", "utf-8")
 
 
+def move_settings_to_project(directory: Path) -> None:
+    """uv reads no project's settings beside a uv.toml, so those of that file must become the project's."""
+    settings, project = directory / "uv.toml", directory / "pyproject.toml"
+    text = decode(project.read_bytes()) if project.exists() else ""
+    if settings.exists() and not re.search(r"tool\s*\.\s*uv|^\s*(tool|uv)\s*[.=]", text, re.MULTILINE):
+        moved = re.sub(r"^([ \t]*\[\[?)\s*(?=[a-z])", r"\1tool.uv.", decode(settings.read_bytes()), flags=re.MULTILINE)
+        project.write_text(f"{text}\n[tool.uv]\n{moved}\n", "utf-8")
+        settings.unlink()
+
+
+def script_to_project(script: Path) -> bool:
+    """Writes a script's metadata as a project, unless the upload has a project or a lock of its own."""
+    block = METADATA.search(decode(script.read_bytes()))
+    if not block or files(("pyproject.toml", "*.lock")):
+        return False
+    metadata = re.sub(r"^# ?", "", block[1], flags=re.MULTILINE)
+    head = '[project]\nname = "moorage-script"\nversion = "0"\n'
+    if "requires-python" not in metadata:
+        head += f'requires-python = ">={sys.version_info.major}.{sys.version_info.minor}"\n'
+    (script.parent / "pyproject.toml").write_text(head + metadata, "utf-8")
+    return True
+
+
 def lock(file: Path, extras: list[str], version: str) -> str:
     project = file.name in ("pyproject.toml", "uv.lock")
     if extras and not project:
         sys.exit("Only a pyproject.toml or uv.lock has extras.")
     directory = directory_of(file)
+    project = project or (file.suffix == ".py" and script_to_project(file))
+    if is_requirements(file):
+        move_settings_to_project(directory)
     if is_requirements(file) or (project and not files(("uv.lock",))):
         restrict_to_linux(directory)
     output = directory / "pylock.moorage.toml"

@@ -109,6 +109,13 @@ class TrialBuildTest {
     }
 
     @Test
+    void shouldNameTheFieldForAMissingArgument() throws Exception {
+        var failure = failure("FROM scratch\nARG TAG\nCOPY absent /\n");
+
+        assertThat(failure.orElseThrow()).contains("'build.args'").doesNotContain("--build-arg");
+    }
+
+    @Test
     void shouldReportTheCauseOfAFailure() throws Exception {
         install("slirp4netns", "exit 1");
 

@@ -1,20 +1,30 @@
 package io.moorage.cli.workload.definition;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.codec.text.UserText;
 import io.moorage.workload.variables.Variables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The flags that fill the variables of a definition file. */
 public final class VariableOptions {
+    private static final int FILE_BYTES_MAX = 1 << 16;
+
     @Option(
             names = "--var",
             paramLabel = "NAME=VALUE",
@@ -47,6 +57,59 @@ public final class VariableOptions {
             values.put(parts[0], parts[1]);
         }
         return enabled || !files.isEmpty() || !values.isEmpty() ? Optional.of(values) : Optional.empty();
+    }
+
+    /**
+     * Returns the real paths of the named files, and of those for other environments. Such a file is beside a named one, has the same
+     * extension, and sets only variables that the definitions or the named files have.
+     */
+    public List<Path> files(List<Definition> definitions) {
+        var found = new TreeSet<Path>();
+        var names = new HashSet<String>();
+        try {
+            for (var file : files) {
+                if (Files.isRegularFile(Path.of(file))) {
+                    found.add(Path.of(file).toRealPath());
+                    names.addAll(namesIn(Path.of(file)));
+                }
+            }
+            if (!found.isEmpty()) {
+                Variables.references(definitions.stream()
+                                .<JsonNode>map(one -> one.notation().withVariables(one))
+                                .toList())
+                        .forEach(reference -> names.add(reference.name()));
+            }
+            for (var named : List.copyOf(found)) {
+                try (var beside = Files.list(named.resolveSibling(""))) {
+                    beside.filter(file -> extension(file).equals(extension(named)))
+                            .filter(file -> setsOnly(names, file))
+                            .forEach(found::add);
+                }
+            }
+        } catch (IOException reportedByTheUpload) {
+            // The directory cannot be listed.
+        }
+        return List.copyOf(found);
+    }
+
+    private static boolean setsOnly(Set<String> names, Path file) {
+        var own = namesIn(file);
+        return !own.isEmpty() && names.containsAll(own);
+    }
+
+    /** Returns no names for a file of another kind. */
+    private static Set<String> namesIn(Path file) {
+        try {
+            return Files.isRegularFile(file) && Files.size(file) <= FILE_BYTES_MAX
+                    ? parse(UserText.decode(Files.readAllBytes(file))).keySet()
+                    : Set.of();
+        } catch (IOException | InvalidTextException other) {
+            return Set.of();
+        }
+    }
+
+    private static String extension(Path file) {
+        return String.valueOf(file.getFileName()).replaceFirst("^[^.]*$|.*\\.", "");
     }
 
     /** Returns the same flags for a shell, each with a leading space. */

@@ -55,6 +55,6 @@ final class PythonOptions {
         }
         // A file name without a directory makes paths relative to the current one.
         var definition = NativeSyntax.typed(job, "moor batch run", new SourceMap());
-        new Preparations(verb, master, new PreparationJobs(verb, master), false, false).resolve(List.of(definition));
+        Preparations.ofCommand(verb, master, new PreparationJobs(verb, master)).resolve(List.of(definition));
     }
 }

@@ -30,6 +30,11 @@ public final class Builds implements Preparation {
     private static final int NAME_LENGTH_MAX = 32;
 
     private final Map<List<Path>, BuildContext> contexts = new HashMap<>();
+    private final VariableFiles variableFiles;
+
+    Builds(VariableFiles variableFiles) {
+        this.variableFiles = variableFiles;
+    }
 
     /** Returns the image of a directory that no definition names. */
     public static String imageOf(Path directory, Verb verb, MasterClient master, JobRunner jobs, String role)
@@ -37,7 +42,8 @@ public final class Builds implements Preparation {
         var path = directory.toAbsolutePath().normalize();
         var task = Json.object().put("id", String.valueOf(path.getFileName())).put(FIELD, path.toString());
         var definition = NativeSyntax.typed(task, path.toString(), new SourceMap());
-        new Builds().prepare(task, new Destination(verb, master, jobs, definition, definition.id(), role, false));
+        new Builds(VariableFiles.NONE)
+                .prepare(task, new Destination(verb, master, jobs, definition, definition.id(), role, false));
         return task.get(IMAGE).asText();
     }
 
@@ -88,7 +94,12 @@ public final class Builds implements Preparation {
         var directory = to.path(task, FIELD, build.context());
         return contexts.computeIfAbsent(
                 List.of(directory, dockerfile(directory, build, to)),
-                paths -> BuildContext.of(to.verb(), to.master(), directory, paths.getLast()));
+                paths -> BuildContext.of(
+                        to.verb(),
+                        to.master(),
+                        directory,
+                        paths.getLast(),
+                        variableFiles.omitFrom(directory, ".dockerignore", to.verb())));
     }
 
     private static BuildRequest read(ObjectNode task, Destination to) {

@@ -11,17 +11,25 @@ import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.cli.workload.kind.KindClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Prepares all local inputs of the definitions of one command, before any of them is submitted. */
 public final class Preparations {
-    private final List<Preparation> all = create();
+    private final List<Preparation> all;
     private final Verb verb;
     private final MasterClient master;
     private final JobRunner jobs;
     private final boolean dryRun;
     private final boolean replace;
 
-    public Preparations(Verb verb, MasterClient master, JobRunner jobs, boolean dryRun, boolean replace) {
+    public Preparations(
+            Verb verb, MasterClient master, JobRunner jobs, boolean dryRun, boolean replace, VariableFiles variables) {
+        this(verb, master, jobs, dryRun, replace, create(variables, Optional.empty()));
+    }
+
+    private Preparations(
+            Verb verb, MasterClient master, JobRunner jobs, boolean dryRun, boolean replace, List<Preparation> all) {
+        this.all = all;
         this.verb = verb;
         this.master = master;
         this.jobs = jobs;
@@ -29,22 +37,29 @@ public final class Preparations {
         this.replace = replace;
     }
 
+    /** Returns the preparations of a single command, which reuses the Python packages of recent ones. */
+    public static Preparations ofCommand(Verb verb, MasterClient master, JobRunner jobs) {
+        var recent = new RecentLocks(verb.invocation().moorHome().resolve("python-locks"), verb.now());
+        return new Preparations(verb, master, jobs, false, false, create(VariableFiles.NONE, Optional.of(recent)));
+    }
+
     /** In the order in which they run. The check of stored images is first, so that it sees only those that the user has named. */
-    private static List<Preparation> create() {
+    private static List<Preparation> create(VariableFiles variables, Optional<RecentLocks> recent) {
         return List.of(
                 new StoredImages(),
                 new ModelPins(),
-                new Builds(),
+                new Builds(variables),
                 new LocalImages(),
-                new PythonLocks(),
-                new Workdirs(),
+                new PythonLocks(variables, recent),
+                new Workdirs(variables),
                 new JobFiles(),
                 new Uploads());
     }
 
     /** Replaces a definition's local inputs with valid values that refer to nothing. */
     public static void stub(ObjectNode definition) {
-        create().forEach(preparation -> tasks(definition, preparation).forEach(preparation::stub));
+        create(VariableFiles.NONE, Optional.empty())
+                .forEach(preparation -> tasks(definition, preparation).forEach(preparation::stub));
     }
 
     /** Changes the definitions in place. */

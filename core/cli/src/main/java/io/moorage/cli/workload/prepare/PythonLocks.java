@@ -36,6 +36,14 @@ final class PythonLocks implements Preparation {
     /** The fields that name an uploaded source, by directory, file and role. */
     private final Map<List<String>, ObjectNode> sources = new HashMap<>();
 
+    private final VariableFiles variableFiles;
+    private final Optional<RecentLocks> recent;
+
+    PythonLocks(VariableFiles variableFiles, Optional<RecentLocks> recent) {
+        this.variableFiles = variableFiles;
+        this.recent = recent;
+    }
+
     @Override
     public Definition.Trait trait() {
         return Definition.Trait.LOCKS_PYTHON;
@@ -111,11 +119,19 @@ final class PythonLocks implements Preparation {
                 "Name a requirements file, pyproject.toml, uv.lock, or script with inline metadata.");
     }
 
-    private static String resolve(ObjectNode task, PythonSource source, Optional<String> earlierLock, Destination to)
+    private String resolve(ObjectNode task, PythonSource source, Optional<String> earlierLock, Destination to)
             throws IOException, InterruptedException {
         var python = expand(task).deepCopy();
         var file = python.get(REQUIREMENTS).asText();
         var jobs = jobs(task, to);
+        // The job has the role, the files and the variables. A cluster can have its own mirror.
+        var inputs = to.master().address() + " "
+                + jobs.resolve("resolve", python, source.entry(), source.directory(), Optional.empty());
+        var known = recent.flatMap(locks -> locks.find(inputs));
+        if (known.isPresent()) {
+            to.verb().note("Using the Python packages that were resolved for %s within the last day.".formatted(file));
+            return lockBundle(known.get(), to);
+        }
         var remedy = "Fix the error above and retry. The workload was not changed.";
         to.verb().note("Resolving the Python requirements in %s.".formatted(file));
         ProjectVersions.ignoredLock(source.root().resolve(source.entry())).ifPresent(to.verb()::warn);
@@ -126,7 +142,7 @@ final class PythonLocks implements Preparation {
                         false,
                         "Cannot resolve the Python requirements in '%s'.".formatted(file),
                         remedy));
-        var lock = bundle(Map.of(PythonJobs.LOCK, text.getBytes(StandardCharsets.UTF_8)), to);
+        var lock = lockBundle(text, to);
         var version = to.jobs()
                 .run(new JobRunner.Job(
                         jobs.install(jobId("install"), python.put(LOCK, lock)),
@@ -138,7 +154,12 @@ final class PythonLocks implements Preparation {
         if (!python.has("version")) {
             warnOfOtherPython(source, version.strip(), to);
         }
+        recent.ifPresent(locks -> locks.put(inputs, text));
         return lock;
+    }
+
+    private static String lockBundle(String text, Destination to) throws IOException {
+        return bundle(Map.of(PythonJobs.LOCK, text.getBytes(StandardCharsets.UTF_8)), to);
     }
 
     private static PythonJobs jobs(ObjectNode task, Destination to) {
@@ -178,9 +199,13 @@ final class PythonLocks implements Preparation {
                                         .formatted(python.file(), python.version(), installed)));
     }
 
-    private static Selection selection(PythonSource source, Destination to) throws IOException {
+    private Selection selection(PythonSource source, Destination to) throws IOException {
         var git = new Git(to.verb().invocation().environment(), to.verb()::warn);
-        return new Selection(source.root(), source.paths(), ProjectVersions.fromGit(source, git));
+        return new Selection(
+                source.root(),
+                source.paths(),
+                ProjectVersions.fromGit(source, git),
+                variableFiles.omitFrom(source.root(), ".moorignore", to.verb()));
     }
 
     /** Returns the resolved environments of the workload as it is stored, if it is in the same role. */
@@ -200,7 +225,7 @@ final class PythonLocks implements Preparation {
         return task.withObjectProperty(PythonSpec.NAME);
     }
 
-    private static String bundle(PythonSource source, Destination to) throws IOException {
+    private String bundle(PythonSource source, Destination to) throws IOException {
         return source.files().isEmpty() ? bundle(selection(source, to), to) : bundle(source.files(), to);
     }
 

@@ -6,12 +6,16 @@ import io.moorage.cli.workload.definition.Definition;
 import io.moorage.workload.spec.SharedFields;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Replaces the local directory in {@code workdir} with the ID of its bundle. */
 final class Workdirs implements Preparation {
     private final Map<Path, LocalBundle> bundles = new HashMap<>();
+    private final VariableFiles variableFiles;
+
+    Workdirs(VariableFiles variableFiles) {
+        this.variableFiles = variableFiles;
+    }
 
     @Override
     public boolean appliesTo(ObjectNode task) {
@@ -27,8 +31,10 @@ final class Workdirs implements Preparation {
     public void prepare(ObjectNode task, Destination to) {
         var directory = to.path(
                 task, SharedFields.WORKDIR, task.get(SharedFields.WORKDIR).asText());
-        var bundle =
-                bundles.computeIfAbsent(directory, path -> new LocalBundle(to.verb(), to.master(), path, List.of()));
+        var bundle = bundles.computeIfAbsent(
+                directory,
+                path -> new LocalBundle(
+                        to.verb(), to.master(), path, variableFiles.omitFrom(path, ".moorignore", to.verb())));
         task.put(SharedFields.WORKDIR, to.dryRun() ? bundle.id(to.role()) : bundle.upload(to.role()));
     }
 
