@@ -93,7 +93,7 @@ class JobVerbsTest {
     }
 
     @Test
-    void shouldRunKillAndRemoveAJob() {
+    void shouldRunKillAndRemoveAJob() throws IOException {
         // given
         master.answer("POST " + KIND + "/nightly", 200, "{\"message\":\"Done.\"}")
                 .answer("DELETE " + KIND + "/nightly", 200, "{}");

@@ -166,7 +166,8 @@ class ServiceReportTest {
 
     @Test
     void shouldNameTheFormatsSettingWhenAnOldInstanceHoldsThePort() {
-        var definition = "{'moorage': 1, 'kind': 'service', 'id': 'web', 'command': '%s', 'port': {'hostPort': 31005}}";
+        var definition =
+                "{'moorage': 1, 'kind': 'service', 'id': 'web', 'command': '%s', 'ports': {'http': {'hostPort': 31005}}}";
         send("PUT", KIND, definition.formatted("one"));
         send("PUT", KIND, definition.formatted("two"));
 
