@@ -167,7 +167,7 @@ class ServiceReportTest {
     @Test
     void shouldNameTheFormatsSettingWhenAnOldInstanceHoldsThePort() {
         var definition =
-                "{'moorage': 1, 'kind': 'service', 'id': 'web', 'command': '%s', 'ports': {'http': {'hostPort': 31005}}}";
+                "{'moorage': 1, 'kind': 'service', 'id': 'web', 'command': '%s', 'ports': {'http': {'hostPort': 31005}}, 'health': 'none'}";
         send("PUT", KIND, definition.formatted("one"));
         send("PUT", KIND, definition.formatted("two"));
 
