@@ -22,6 +22,7 @@ import io.moorage.cli.workload.kind.Release;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.local.PreparationJobs;
 import io.moorage.cli.workload.prepare.Preparations;
+import io.moorage.cli.workload.prepare.VariableFiles;
 import io.moorage.workload.format.FieldTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,14 +48,10 @@ import picocli.CommandLine.Parameters;
             "A directory, a Compose file or a file with several such definitions becomes a release of an application. The master validates all parts, applies them in the order of 'after', and rolls them back together if one fails.",
             "A directory is identified by its git remote and path, or else by its host and path, and by the values of the variables in IDs.",
             "",
-            "In the older syntax, a definition with 'kind' goes to the plugin that serves that kind.",
-            "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks', 'array', 'matrix' "
-                    + "or 'steps' a batch job, otherwise a service.",
-            "With 'kind', the fields 'command', 'image', 'env' and 'workdir' mean the same in all three.",
             "A Compose file runs as a group of services; 'moor convert' prints their definitions.",
-            "An existing service is updated; fields omitted from the file keep their values unless --replace is set.",
             "In an existing workflow, steps that have failed or not started are corrected, and earlier results are kept.",
-            "A batch definition with 'parameters' is only stored; run it with 'moor batch dispatch'."
+            "A batch definition with 'parameters' is only stored; run it with 'moor batch dispatch'.",
+            "Files without 'moorage: 1' have their own rules; see docs/start/from-mesos.md."
         })
 public final class RunVerb extends AskingVerb {
     @Parameters(paramLabel = "FILE", description = "a JSON or YAML file, a directory, or - for standard input")
@@ -105,7 +102,7 @@ public final class RunVerb extends AskingVerb {
                     "send a webhook when a release of the application fails; secret:NAME reads the URL from a secret")
     private Optional<String> notifyUrl = Optional.empty();
 
-    @Option(names = "--replace", description = "reset service fields that the file omits to their defaults")
+    @Option(names = "--replace", description = "in the older syntax: reset the fields that a service omits")
     private boolean replace;
 
     @Option(
@@ -246,7 +243,9 @@ public final class RunVerb extends AskingVerb {
                     "Retry without --force.");
         }
         expandPassedVariables(definitions);
-        new Preparations(this, master(), new PreparationJobs(this, master()), dryRun, replace).resolve(definitions);
+        var variableFiles = new VariableFiles(variables.files(definitions));
+        new Preparations(this, master(), new PreparationJobs(this, master()), dryRun, replace, variableFiles)
+                .resolve(definitions);
         var flags = flags();
         master().get("/health"); // Without any master, the command fails at once.
         warnOfHosts(definitions);
@@ -352,7 +351,8 @@ public final class RunVerb extends AskingVerb {
 
     private ApplicationRun application(ObjectNode request, List<Definition> definitions) {
         master().get("/health"); // Without any master, the command fails at once.
-        return new ApplicationRun(this, request, definitions, flags(), outage());
+        return new ApplicationRun(
+                this, request, definitions, flags(), outage(), new VariableFiles(variables.files(definitions)));
     }
 
     private ObjectNode ownedBy(String name) {
