@@ -7,7 +7,6 @@ import io.moorage.benchmarks.report.Report;
 import io.moorage.benchmarks.scale.Shape;
 import io.moorage.cli.client.FailedException;
 import io.moorage.codec.DiskFiles;
-import io.moorage.server.process.StartCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +50,12 @@ final class PeerCommand implements Callable<Integer> {
             description = "nomad: tasks for the memory per task; 0 omits it (default: 30)")
     private int tasks = 30;
 
+    @Option(
+            names = "--moor",
+            paramLabel = "MOOR",
+            description = "nomad: the launcher to measure, such as that of an unpacked release (default: this one)")
+    private Optional<Path> moor = Optional.empty();
+
     @Option(names = "--nodes", paramLabel = "N", description = "kubernetes: simulated nodes (default: 1000)")
     private int nodes = 1_000;
 
@@ -84,15 +89,12 @@ final class PeerCommand implements Callable<Integer> {
 
     private int nomad() throws IOException, InterruptedException {
         rejectOptions("--nodes", "--workloads", "--sizes");
-        if (System.getProperty("moorage.up.flags", "").lines().noneMatch(StartCache::maps)) {
-            throw FailedException.refused(
-                    "Cannot compare with Nomad.",
-                    "This build has no startup cache, or the launcher did not start the benchmark.",
-                    "Run 'moor cache', then the benchmark again.");
+        var measured = moor.orElseGet(PeerCommand::launcher).toAbsolutePath();
+        if (!Files.isRegularFile(measured)) {
+            throw invalid("'%s' is not a file. Name the 'moor' of an unpacked release with --moor.".formatted(measured));
         }
         var setup = new NomadBenchmark.Setup(
-                launcher(),
-                parent.invocation().moorHome().resolve("cache"),
+                measured,
                 onPath("nomad", "Nomad", "Install Nomad, for example from conda-forge."),
                 Duration.ofSeconds(settleSeconds),
                 tasks,
@@ -101,7 +103,7 @@ final class PeerCommand implements Callable<Integer> {
     }
 
     private int kubernetes() throws IOException, InterruptedException {
-        rejectOptions("--rounds", "--tasks");
+        rejectOptions("--rounds", "--tasks", "--moor");
         if (!parent.tls()) {
             throw invalid("Kubernetes always uses TLS. Remove --no-tls.");
         }

@@ -132,6 +132,12 @@ class BenchVerbTest {
     }
 
     @Test
+    void shouldRejectAMissingLauncherBeforeStartingNomad() {
+        assertThat(moor("bench", "peer", "nomad", "--moor", home.toString())).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("is not a file");
+    }
+
+    @Test
     void shouldRejectAComparisonWithKubernetesThatCannotBeEqual() {
         assertThat(moor("bench", "peer", "kubernetes", "--sizes", "1500")).isEqualTo(2);
         assertThat(moor("bench", "peer", "kubernetes", "--no-tls")).isEqualTo(2);

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 /** {@code moor up} with its defaults, through the launcher. */
 final class MoorageContender implements Contender {
+    private static final String FILE = "web.yaml";
+
     private final String address = "127.0.0.1:" + BenchMaster.freePort();
     private final Path launcher;
     private final Programs programs;
@@ -33,6 +35,14 @@ final class MoorageContender implements Contender {
         if (tls) {
             moor("cluster", "init");
         }
+    }
+
+    /** Runs {@code moor cache} in a new home directory below {@code folder}, and returns the directory of the caches. */
+    static Path createCaches(Path launcher, Path folder) throws IOException, InterruptedException {
+        var programs = new Programs(Files.createTempDirectory(folder, ""), Map.of());
+        programs.run(launcher.toString(), "cache");
+        programs.run("sync", "-f", "."); // Writing them later would delay the registry's commits.
+        return programs.home().resolve(".moor/cache");
     }
 
     @Override
@@ -61,6 +71,8 @@ final class MoorageContender implements Contender {
                     System.out, System.err, Map.of(), programs.home(), InstantSource.system(), List.of());
             apps = new Apps(MasterSearch.find(Optional.empty(), user));
         }
+        // Opens the benchmark's connection, as polling for its readiness does for Nomad.
+        apps.master().get("/health");
     }
 
     @Override
@@ -70,14 +82,14 @@ final class MoorageContender implements Contender {
 
     @Override
     public void runServer(int number) throws IOException, InterruptedException {
-        var file = Files.writeString(programs.home().resolve("web.yaml"), """
+        Files.writeString(programs.home().resolve(FILE), """
                 moorage: 1
                 kind: service
                 id: %s
-                command: exec busybox httpd -f -p $PORT
+                command: echo %s; exec busybox httpd -f -p $PORT
                 port: 8080
-                """.formatted(Apps.path(number)));
-        moor("run", file.toString());
+                """.formatted(Apps.path(number), GREETING));
+        moor("run", FILE);
     }
 
     @Override
@@ -86,8 +98,19 @@ final class MoorageContender implements Contender {
     }
 
     @Override
-    public String list() throws IOException, InterruptedException {
-        return moor("ps");
+    public String run(Command command, int number) throws IOException, InterruptedException {
+        return switch (command) {
+            case LIST -> moor("ps");
+            case DESCRIBE -> moor("describe", Apps.path(number));
+            case LOGS -> moor("logs", Apps.path(number));
+            case EXPLAIN -> moor("explain", Apps.path(number));
+            case RUN_UNCHANGED -> moor("run", FILE);
+        };
+    }
+
+    @Override
+    public void scale(int number, int instances) throws IOException, InterruptedException {
+        moor("scale", "--detach", Apps.path(number), Integer.toString(instances));
     }
 
     @Override

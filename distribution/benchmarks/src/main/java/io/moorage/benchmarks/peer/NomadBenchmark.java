@@ -4,31 +4,39 @@ import io.moorage.benchmarks.cluster.FirstLines;
 import io.moorage.benchmarks.peer.Round.Figure;
 import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs Moorage and Nomad one at a time, taking turns to go first, and reports medians and their ratios. */
+/** Starts Moorage and Nomad one after the other, taking turns to go first, and reports medians and their ratios. */
 public final class NomadBenchmark {
     private final Setup setup;
     private final Report report;
-    private final Map<Figure, List<Double>> moorage = new EnumMap<>(Figure.class);
-    private final Map<Figure, List<Double>> nomad = new EnumMap<>(Figure.class);
-    private final List<Double> statusOverTls = new ArrayList<>();
 
     /**
      * What to run.
      *
-     * @param caches the directory of Moorage's startup caches
      * @param settle the idle time before memory is read
      * @param tasks how many tasks the memory per task is measured with; 0 omits that figure
-     * @param tls whether both systems use TLS and a token
+     * @param tls whether both systems also run with TLS and a token
      */
-    public record Setup(Path launcher, Path caches, String nomad, Duration settle, int tasks, boolean tls) {}
+    public record Setup(Path launcher, String nomad, Duration settle, int tasks, boolean tls) {}
+
+    /** The samples of both systems, either with or without TLS. */
+    private record Samples(boolean tls, Map<Figure, List<Double>> moorage, Map<Figure, List<Double>> nomad) {
+        Samples(boolean tls) {
+            this(tls, new EnumMap<>(Figure.class), new EnumMap<>(Figure.class));
+        }
+    }
+
+    /** One system of a round. */
+    private record Side(Installer installer, Map<Figure, List<Double>> samples) {}
+
+    private interface Installer {
+        Contender install() throws IOException, InterruptedException;
+    }
 
     public NomadBenchmark(Setup setup, Report report) {
         this.setup = setup;
@@ -39,70 +47,60 @@ public final class NomadBenchmark {
         if (!NetworkNamespace.isClosed()) {
             throw new IllegalStateException("Nomad must run in a network namespace with only a loopback interface.");
         }
+        report.put("launcher", setup.launcher().toString());
+        report.say("Creating the startup caches.");
+        var caches = MoorageContender.createCaches(setup.launcher(), folder);
+        var all = setup.tls() ? List.of(new Samples(false), new Samples(true)) : List.of(new Samples(false));
         try (var lines = new FirstLines(folder)) {
             for (int round = 1; round <= rounds; round++) {
-                var directory = Files.createDirectory(folder.resolve(Integer.toString(round)));
-                if (round % 2 == 0) {
-                    runMoorage(directory, lines);
-                }
-                runNomad(directory, lines);
-                if (round % 2 == 1) {
-                    runMoorage(directory, lines);
+                for (var samples : all) {
+                    var directory = folder.resolve(round + (samples.tls() ? "t" : ""));
+                    var sides = List.of(
+                            new Side(() -> nomad(directory, samples.tls()), samples.nomad()),
+                            new Side(
+                                    () -> new MoorageContender(
+                                            setup.launcher(), directory.resolve("moor"), caches, samples.tls()),
+                                    samples.moorage()));
+                    run(sides.get(1 - round % 2), sides.get(round % 2), lines);
                 }
                 report.progress("rounds", round, rounds);
             }
         }
-        moorage.forEach((figure, ours) -> compare(figure.field, figure.title, figure, ours));
-        if (setup.tls()) {
-            compare(
-                    "statusTls",
-                    "list workloads over TLS",
-                    Figure.STATUS,
-                    moorage.getOrDefault(Figure.STATUS, List.of()));
-        } else {
-            compare("statusTls", "list workloads over TLS; Nomad without", Figure.STATUS, statusOverTls);
+        all.forEach(this::compare);
+    }
+
+    private Contender nomad(Path directory, boolean tls) throws IOException, InterruptedException {
+        var system = new NomadContender(setup.nomad(), directory.resolve("nomad"), tls);
+        // This also reads the program from disk before its start is timed.
+        report.put("nomad", system.version());
+        return system;
+    }
+
+    /** The first system idles while the second starts, so that their commands can alternate. */
+    private void run(Side first, Side second, FirstLines lines) throws IOException, InterruptedException {
+        try (var one = first.installer().install()) {
+            var earlier = new Round(one, lines, setup.settle(), first.samples());
+            earlier.launch();
+            try (var other = second.installer().install()) {
+                var later = new Round(other, lines, setup.settle(), second.samples());
+                later.launch();
+                Round.alternateCommands(List.of(earlier, later));
+                later.measureTasks(setup.tasks());
+            }
+            earlier.measureTasks(setup.tasks());
         }
     }
 
-    private void runMoorage(Path directory, FirstLines lines) throws IOException, InterruptedException {
-        try (var system =
-                new MoorageContender(setup.launcher(), directory.resolve("moor"), setup.caches(), setup.tls())) {
-            run(system, lines, moorage);
-        }
-        if (setup.tls()) {
-            return;
-        }
-        try (var system = new MoorageContender(setup.launcher(), directory.resolve("tls"), setup.caches(), true)) {
-            system.start();
-            system.signIn();
-            system.submit(0, lines.command(0), 1);
-            lines.await(0);
-            statusOverTls.addAll(Round.listMillis(system));
-        }
-    }
-
-    private void runNomad(Path directory, FirstLines lines) throws IOException, InterruptedException {
-        try (var system = new NomadContender(setup.nomad(), directory.resolve("nomad"), setup.tls())) {
-            // This also reads the program from disk before its start is timed.
-            report.put("nomad", system.version());
-            run(system, lines, nomad);
-        }
-    }
-
-    private void run(Contender system, FirstLines lines, Map<Figure, List<Double>> all)
-            throws IOException, InterruptedException {
-        new Round(system, lines, setup.settle())
-                .run(setup.tasks())
-                .forEach((figure, samples) ->
-                        all.computeIfAbsent(figure, none -> new ArrayList<>()).addAll(samples));
-    }
-
-    private void compare(String field, String title, Figure figure, List<Double> ours) {
-        double own = median(ours);
-        double peer = median(nomad.getOrDefault(figure, List.of()));
-        report.single(field, title + ": Moorage", own, figure.unit);
-        report.single(field + "Nomad", title + ": Nomad", peer, figure.unit);
-        report.single(field + "Ratio", title + ": ratio", own / peer, "");
+    private void compare(Samples samples) {
+        samples.moorage().forEach((figure, ours) -> {
+            var field = figure.field + (samples.tls() ? "Tls" : "");
+            var title = (samples.tls() ? "with TLS, " : "") + figure.title;
+            double own = median(ours);
+            double peer = median(samples.nomad().getOrDefault(figure, List.of()));
+            report.single(field, title + ": Moorage", own, figure.unit);
+            report.single(field + "Nomad", title + ": Nomad", peer, figure.unit);
+            report.single(field + "Ratio", title + ": ratio", own / peer, "");
+        });
     }
 
     private static double median(List<Double> values) {

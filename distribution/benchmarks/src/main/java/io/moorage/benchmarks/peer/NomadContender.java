@@ -19,6 +19,7 @@ import java.util.UUID;
 /** Nomad in dev mode, which keeps its state in memory, with the raw_exec driver. */
 final class NomadContender implements Contender {
     private static final int PORT = 4646;
+    private static final String FILE = "web.hcl";
     private static final Duration START_MAX = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -124,6 +125,8 @@ final class NomadContender implements Contender {
         var job = body.putObject("Job").put("ID", "bench-" + number).put("Type", "service");
         var group = job.putArray("TaskGroups").addObject().put("Name", "group").put("Count", instances);
         group.putObject("EphemeralDisk").put("SizeMB", 110);
+        // Turns off deployments, which last ten seconds, and during which Nomad does not scale a job.
+        group.putObject("Update").put("MaxParallel", 0);
         var task = group.putArray("Tasks").addObject().put("Name", "task").put("Driver", "raw_exec");
         task.putObject("Resources").put("CPU", 10).put("MemoryMB", 32);
         task.putObject("Config")
@@ -137,7 +140,7 @@ final class NomadContender implements Contender {
     /** Nomad's defaults would wait ten more seconds, so this sets the shortest times that it accepts. */
     @Override
     public void runServer(int number) throws IOException, InterruptedException {
-        var file = Files.writeString(programs.home().resolve("web.hcl"), """
+        Files.writeString(programs.home().resolve(FILE), """
                 job "bench-%d" {
                   group "web" {
                     update { min_healthy_time = "0s" }
@@ -157,13 +160,13 @@ final class NomadContender implements Contender {
                       driver = "raw_exec"
                       config {
                         command = "/bin/sh"
-                        args = ["-c", "exec busybox httpd -f -p $NOMAD_PORT_http"]
+                        args = ["-c", "echo %s; exec busybox httpd -f -p $NOMAD_PORT_http"]
                       }
                     }
                   }
                 }
-                """.formatted(number));
-        programs.run(nomad, "job", "run", file.toString());
+                """.formatted(number, GREETING));
+        programs.run(nomad, "job", "run", FILE);
     }
 
     @Override
@@ -172,8 +175,21 @@ final class NomadContender implements Contender {
     }
 
     @Override
-    public String list() throws IOException, InterruptedException {
-        return programs.run(nomad, "job", "status");
+    public String run(Command command, int number) throws IOException, InterruptedException {
+        var job = "bench-" + number;
+        return switch (command) {
+            case LIST -> programs.run(nomad, "job", "status");
+            case DESCRIBE -> programs.run(nomad, "job", "status", job);
+            case LOGS -> programs.run(nomad, "alloc", "logs", "-job", job);
+            case EXPLAIN -> programs.run(nomad, "job", "status", "-evals", job);
+            // Without the flag, most of the time would be pauses between its polls.
+            case RUN_UNCHANGED -> programs.run(nomad, "job", "run", "-detach", FILE);
+        };
+    }
+
+    @Override
+    public void scale(int number, int instances) throws IOException, InterruptedException {
+        programs.run(nomad, "job", "scale", "-detach", "bench-" + number, Integer.toString(instances));
     }
 
     /** In dev mode, Nomad stops its tasks before it exits. */

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Compares warm launches and idle memory with another release. Each runs through its own launcher with its own startup cache. */
 public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report) {
@@ -22,7 +21,7 @@ public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report)
         var launchers = List.of(own, other);
         var times = List.of(new Figures(), new Figures());
         var memory = List.of(new ArrayList<Double>(), new ArrayList<Double>());
-        var caches = List.of(createCache(own, folder), createCache(other, folder));
+        var caches = List.of(MoorageContender.createCaches(own, folder), MoorageContender.createCaches(other, folder));
         try (var lines = new FirstLines(folder)) {
             for (int round = 1; round <= ROUNDS; round++) {
                 for (int side : List.of(round % 2, 1 - round % 2)) {
@@ -47,12 +46,6 @@ public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report)
                 .toList();
         report.single("idleMib", "idle memory", medians.getFirst(), "MiB");
         report.single("idleOtherMib", "the same in the other release", medians.getLast(), "MiB");
-    }
-
-    private static Path createCache(Path launcher, Path folder) throws IOException, InterruptedException {
-        var home = Files.createTempDirectory(folder, "");
-        new Programs(home, Map.of()).run(launcher.toString(), "cache");
-        return home.resolve(".moor/cache");
     }
 
     /** Leaves out the first launch, and what a server does soon after its start. */

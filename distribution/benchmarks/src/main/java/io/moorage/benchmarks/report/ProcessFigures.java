@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 public record ProcessFigures(long pid) {
     private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
     private static final Pattern HISTOGRAM_ROW = Pattern.compile(" *\\d+: +\\d+ +(\\d+) +(.*)");
+    private static final String FULL_COLLECTIONS = "sun.gc.collector.1.invocations=";
 
     public static ProcessFigures ofThis() {
         return new ProcessFigures(ProcessHandle.current().pid());
@@ -93,6 +95,22 @@ public record ProcessFigures(long pid) {
                     .sum();
         }
         return process.waitFor() == 0 && bytes > 0 ? OptionalDouble.of(bytes / 1024.0 / 1024) : OptionalDouble.empty();
+    }
+
+    /** Returns how many full collections the JVM has run, or empty if there is no {@code jcmd} or it fails. */
+    public OptionalLong fullCollections() throws IOException {
+        if (!Files.isExecutable(JCMD)) {
+            return OptionalLong.empty();
+        }
+        var process = new ProcessBuilder(JCMD.toString(), Long.toString(pid), "PerfCounter.print")
+                .redirectErrorStream(true)
+                .start();
+        try (var output = process.inputReader()) {
+            return output.lines()
+                    .filter(line -> line.startsWith(FULL_COLLECTIONS))
+                    .mapToLong(line -> Long.parseLong(line.substring(FULL_COLLECTIONS.length())))
+                    .max();
+        }
     }
 
     /** Runs a full collection in the JVM; returns false if there is no {@code jcmd} or it fails. */

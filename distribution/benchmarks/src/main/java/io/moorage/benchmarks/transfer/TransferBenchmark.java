@@ -74,12 +74,15 @@ public final class TransferBenchmark {
         }
         var peer = new Figures();
         var own = new EnumMap<Case, Figures>(Case.class);
+        var collections = new EnumMap<Case, Double>(Case.class);
         for (int run = 1; run <= runs; run++) {
             transfers.createFile(size);
             transfers.prepare();
             peer.add(transfers.peer());
             for (var one : cases) {
+                double earlier = fullCollections();
                 own.computeIfAbsent(one, none -> new Figures()).add(run(transfers, one, peaks));
+                collections.merge(one, fullCollections() - earlier, Double::sum);
             }
             report.progress("runs", run, runs);
         }
@@ -87,11 +90,21 @@ public final class TransferBenchmark {
         own.forEach((one, times) -> {
             report.latency(one.name(), one.name(), times);
             report.single(one + "Ratio", one + " / curl", times.quantile(0.5) / peer.quantile(0.5), "");
+            report.single(
+                    one + "FullCollections",
+                    one + ": full collections of Up in all runs",
+                    collections.getOrDefault(one, Double.NaN),
+                    "");
             for (var process : List.of("Cli", "Up", "Keeper")) {
                 double growth = peaks.getOrDefault(one + process, 0.0) - before.getOrDefault(one + process, 0.0);
                 report.single(one + process + "GrowthMib", one + ": memory growth of " + process, growth, "MiB");
             }
         });
+    }
+
+    /** Not a number if the Java runtime has no {@code jcmd}. */
+    private double fullCollections() throws IOException {
+        return cluster.up().fullCollections().stream().asDoubleStream().findAny().orElse(Double.NaN);
     }
 
     private long run(Transfers transfers, Case one, Map<String, Double> peaks) throws Exception {
