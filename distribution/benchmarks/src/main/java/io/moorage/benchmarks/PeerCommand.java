@@ -7,6 +7,7 @@ import io.moorage.benchmarks.report.Report;
 import io.moorage.benchmarks.scale.Shape;
 import io.moorage.cli.client.FailedException;
 import io.moorage.codec.DiskFiles;
+import io.moorage.server.process.StartCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,8 +42,11 @@ final class PeerCommand implements Callable<Integer> {
     @Parameters(paramLabel = "PEER", description = "nomad or kubernetes, whose programs must be on PATH")
     private String peer;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "nomad: starts of each system (default: 5)")
-    private int rounds = 5;
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "nomad: starts of each system, in turn without and with TLS (default: 10)")
+    private int rounds = 10;
 
     @Option(
             names = "--tasks",
@@ -93,8 +97,11 @@ final class PeerCommand implements Callable<Integer> {
         if (!Files.isRegularFile(measured)) {
             throw invalid("'%s' is not a file. Name the 'moor' of an unpacked release with --moor.".formatted(measured));
         }
+        boolean cached = moor.isEmpty()
+                && System.getProperty("moorage.up.flags", "").lines().anyMatch(StartCache::maps);
         var setup = new NomadBenchmark.Setup(
                 measured,
+                Optional.of(parent.invocation().moorHome().resolve("cache")).filter(any -> cached),
                 onPath("nomad", "Nomad", "Install Nomad, for example from conda-forge."),
                 Duration.ofSeconds(settleSeconds),
                 tasks,

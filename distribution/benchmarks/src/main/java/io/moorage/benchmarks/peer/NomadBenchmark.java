@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Starts Moorage and Nomad one after the other, taking turns to go first, and reports medians and their ratios. */
 public final class NomadBenchmark {
@@ -18,11 +19,12 @@ public final class NomadBenchmark {
     /**
      * What to run.
      *
+     * @param caches the directory that has the launcher's startup caches; without one, they are created first
      * @param settle the idle time before memory is read
      * @param tasks how many tasks the memory per task is measured with; 0 omits that figure
-     * @param tls whether both systems also run with TLS and a token
+     * @param tls whether both systems use TLS and a token in every other round
      */
-    public record Setup(Path launcher, String nomad, Duration settle, int tasks, boolean tls) {}
+    public record Setup(Path launcher, Optional<Path> caches, String nomad, Duration settle, int tasks, boolean tls) {}
 
     /** The samples of both systems, either with or without TLS. */
     private record Samples(boolean tls, Map<Figure, List<Double>> moorage, Map<Figure, List<Double>> nomad) {
@@ -48,22 +50,23 @@ public final class NomadBenchmark {
             throw new IllegalStateException("Nomad must run in a network namespace with only a loopback interface.");
         }
         report.put("launcher", setup.launcher().toString());
-        report.say("Creating the startup caches.");
-        var caches = MoorageContender.createCaches(setup.launcher(), folder);
+        var caches = setup.caches().isPresent()
+                ? setup.caches().get()
+                : MoorageContender.createCaches(setup.launcher(), folder);
         var all = setup.tls() ? List.of(new Samples(false), new Samples(true)) : List.of(new Samples(false));
         try (var lines = new FirstLines(folder)) {
-            for (int round = 1; round <= rounds; round++) {
-                for (var samples : all) {
-                    var directory = folder.resolve(round + (samples.tls() ? "t" : ""));
-                    var sides = List.of(
-                            new Side(() -> nomad(directory, samples.tls()), samples.nomad()),
-                            new Side(
-                                    () -> new MoorageContender(
-                                            setup.launcher(), directory.resolve("moor"), caches, samples.tls()),
-                                    samples.moorage()));
-                    run(sides.get(1 - round % 2), sides.get(round % 2), lines);
-                }
-                report.progress("rounds", round, rounds);
+            for (int round = 0; round < rounds; round++) {
+                var samples = all.get(round % all.size());
+                var directory = folder.resolve(Integer.toString(round + 1));
+                var sides = List.of(
+                        new Side(() -> nomad(directory, samples.tls()), samples.nomad()),
+                        new Side(
+                                () -> new MoorageContender(
+                                        setup.launcher(), directory.resolve("moor"), caches, samples.tls()),
+                                samples.moorage()));
+                int first = round / all.size() % 2;
+                run(sides.get(first), sides.get(1 - first), lines);
+                report.progress("rounds", round + 1, rounds);
             }
         }
         all.forEach(this::compare);

@@ -80,7 +80,7 @@ final class Round {
 
     /** Times each command in the systems in turn. Discards the first run, which may read the client from disk. */
     static void alternateCommands(List<Round> rounds) throws IOException, InterruptedException {
-        for (int run = 0; run <= REPEATS; run++) {
+        for (int run = 0; run < REPEATS; run++) {
             for (var command : Contender.Command.values()) {
                 for (var round : rounds) {
                     double millis = round.commandMillis(command);
@@ -90,7 +90,7 @@ final class Round {
                 }
             }
         }
-        for (int instances = 2; instances <= REPEATS + 1; instances++) {
+        for (int instances = 2; instances <= REPEATS; instances++) {
             for (var round : rounds) {
                 round.scale(instances);
             }
