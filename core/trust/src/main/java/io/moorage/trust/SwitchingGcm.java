@@ -10,8 +10,10 @@ import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.SecureRandom;
 import java.security.spec.AlgorithmParameterSpec;
+import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.CipherSpi;
@@ -35,14 +37,18 @@ final class SwitchingGcm extends CipherSpi {
     /** Control messages are smaller, so an idle cluster never loads the library. */
     private static final int LARGE_MESSAGE_BYTES = 4 << 10;
 
-    /** More than a TLS record. The buffer for a larger message is not kept. */
-    private static final int KEPT_BYTES_MAX = 32 << 10;
+    /** More than a TLS record or a segment of a stored object. */
+    private static final int DIRECT_BYTES_MAX = 65 << 10;
+
+    /** A connection holds none, so there are only as many as threads have ever used at once. */
+    private static final Deque<DirectBuffers> idleBuffers = new ConcurrentLinkedDeque<>();
+
+    private record DirectBuffers(ByteBuffer input, ByteBuffer output) {}
 
     private final Cipher jdk;
     private @Nullable Cipher library;
     private Cipher current;
     private boolean usesLibrary;
-    private byte[] copy = new byte[0];
 
     SwitchingGcm() throws NoSuchAlgorithmException {
         try {
@@ -95,7 +101,7 @@ final class SwitchingGcm extends CipherSpi {
         select(Optional.empty()).init(mode, key, parameters, random);
     }
 
-    /** The library would copy a buffer on the heap byte by byte. */
+    /** The library works on direct buffers in place. It would allocate them for each message, and it copies arrays repeatedly. */
     @Override
     protected int engineDoFinal(ByteBuffer input, ByteBuffer output)
             throws ShortBufferException, IllegalBlockSizeException, BadPaddingException {
@@ -107,16 +113,30 @@ final class SwitchingGcm extends CipherSpi {
             return current.doFinal(input, output);
         }
         int room = current.getOutputSize(length);
-        var bytes = copy.length >= length + room ? copy : new byte[length + room];
-        copy = length <= KEPT_BYTES_MAX ? bytes : copy;
-        input.get(input.position(), bytes, 0, length);
-        int count = current.doFinal(bytes, 0, length, bytes, length);
-        if (count > output.remaining()) {
-            throw new ShortBufferException("The output needs %d bytes.".formatted(count));
+        if (room > output.remaining()) {
+            throw new ShortBufferException("The output needs %d bytes.".formatted(room));
         }
-        input.position(input.limit());
-        output.put(bytes, length, count);
-        return count;
+        if (Math.max(length, room) > DIRECT_BYTES_MAX) {
+            var bytes = new byte[length];
+            input.get(input.position(), bytes);
+            var result = current.doFinal(bytes);
+            input.position(input.limit());
+            output.put(result);
+            return result.length;
+        }
+        var buffers = Objects.requireNonNullElseGet(
+                idleBuffers.pollFirst(),
+                () -> new DirectBuffers(
+                        ByteBuffer.allocateDirect(DIRECT_BYTES_MAX), ByteBuffer.allocateDirect(DIRECT_BYTES_MAX)));
+        try {
+            buffers.input().clear().put(0, input, input.position(), length).limit(length);
+            int count = current.doFinal(buffers.input(), buffers.output().clear());
+            input.position(input.limit());
+            output.put(buffers.output().flip());
+            return count;
+        } finally {
+            idleBuffers.addFirst(buffers);
+        }
     }
 
     @Override

@@ -33,7 +33,7 @@ class NativeCryptoTest {
         var key = new SecretKeySpec(bytes(keyBytes), "AES");
         var cipher = Cipher.getInstance("AES/GCM/NoPadding", new NativeCrypto.GcmProvider());
         var jdk = Cipher.getInstance("AES/GCM/NoPadding", "SunJCE");
-        for (int size : new int[] {0, 1, 16_385, 0, 100, 16_385, 70_000}) {
+        for (int size : new int[] {0, 1, 16_385, 0, 100, 16_385, 65_536, 66_544, 66_545, 70_000}) {
             var plain = bytes(size);
             var nonce = new GCMParameterSpec(128, bytes(nonceBytes));
             jdk.init(Cipher.ENCRYPT_MODE, key, nonce);

@@ -205,6 +205,9 @@ public final class EncryptedStore implements ObjectStore {
                 throw cipher.damaged();
             }
             var content = cipher.decrypt(stored, first);
+            if (skipped == 0 && content.length <= length) {
+                return content;
+            }
             return Arrays.copyOfRange(content, Math.min(skipped, content.length), (int)
                     Math.min(skipped + (long) length, content.length));
         }

@@ -1,8 +1,6 @@
 package io.moorage.master.stores;
 
 import io.moorage.trust.Keyring;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,20 +49,21 @@ record ObjectCipher(Keyring keys, String keyId, String name) {
     byte[] decrypt(byte[] segments, long first) throws IOException {
         var salt = Arrays.copyOf(segments, SALT_BYTES);
         var key = key(salt);
-        var content = new ByteArrayOutputStream(segments.length);
+        var cipher = newCipher();
+        var content = ByteBuffer.allocate((int) contentSize(segments.length));
         for (int at = 0; at < segments.length; at += SEGMENT_BYTES) {
             int size = Math.min(SEGMENT_BYTES, segments.length - at);
             if (size < OVERHEAD_BYTES || !Arrays.equals(salt, 0, SALT_BYTES, segments, at, at + SALT_BYTES)) {
                 throw damaged();
             }
             try {
-                content.writeBytes(cipher(Cipher.DECRYPT_MODE, key, first + at / SEGMENT_BYTES)
-                        .doFinal(segments, at + SALT_BYTES, size - SALT_BYTES));
+                begin(cipher, Cipher.DECRYPT_MODE, key, first + at / SEGMENT_BYTES);
+                cipher.doFinal(ByteBuffer.wrap(segments, at + SALT_BYTES, size - SALT_BYTES), content);
             } catch (GeneralSecurityException e) {
                 throw damaged();
             }
         }
-        return content.toByteArray();
+        return content.array();
     }
 
     /** Damage counts as a loss, from which the readers know how to recover. */
@@ -76,13 +75,19 @@ record ObjectCipher(Keyring keys, String keyId, String name) {
         return new SecretKeySpec(keys.derive(keyId, salt), "AES");
     }
 
-    private Cipher cipher(int mode, SecretKeySpec key, long number) {
+    private static Cipher newCipher() {
+        try {
+            return Cipher.getInstance("AES/GCM/NoPadding");
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("This Java runtime does not support AES-GCM.", e);
+        }
+    }
+
+    private void begin(Cipher cipher, int mode, SecretKeySpec key, long number) {
         var nonce = ByteBuffer.allocate(Integer.BYTES + Long.BYTES).putInt(0).putLong(number);
         try {
-            var cipher = Cipher.getInstance("AES/GCM/NoPadding");
             cipher.init(mode, key, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce.array()));
             cipher.updateAAD(name.getBytes(StandardCharsets.UTF_8));
-            return cipher;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("This Java runtime does not support AES-GCM.", e);
         }
@@ -93,7 +98,10 @@ record ObjectCipher(Keyring keys, String keyId, String name) {
         private final long length;
         private final byte[] salt = new byte[SALT_BYTES];
         private final SecretKeySpec key;
-        private ByteArrayInputStream segment = new ByteArrayInputStream(new byte[0]);
+        private final Cipher cipher = newCipher();
+        /** The unread rest of the current segment, which is encrypted in place. */
+        private final ByteBuffer segment;
+
         private long number;
 
         Encryption(InputStream content, long length) {
@@ -101,6 +109,9 @@ record ObjectCipher(Keyring keys, String keyId, String name) {
             this.length = length;
             RANDOM.nextBytes(salt);
             key = key(salt);
+            segment = ByteBuffer.allocate((int) Math.min(CONTENT_BYTES, length) + OVERHEAD_BYTES)
+                    .put(salt)
+                    .limit(0);
         }
 
         @Override
@@ -114,25 +125,32 @@ record ObjectCipher(Keyring keys, String keyId, String name) {
             if (count == 0) {
                 return 0;
             }
-            if (segment.available() == 0 && number <= length / CONTENT_BYTES) {
-                segment = new ByteArrayInputStream(nextSegment());
+            if (!segment.hasRemaining()) {
+                if (number > length / CONTENT_BYTES) {
+                    return -1;
+                }
+                encryptSegment();
                 number++;
             }
-            return segment.read(target, offset, count);
+            int some = Math.min(count, segment.remaining());
+            segment.get(target, offset, some);
+            return some;
         }
 
-        private byte[] nextSegment() throws IOException {
-            var plain = new byte[(int) Math.min(CONTENT_BYTES, length - number * CONTENT_BYTES)];
-            if (content.readNBytes(plain, 0, plain.length) < plain.length) {
+        private void encryptSegment() throws IOException {
+            int size = (int) Math.min(CONTENT_BYTES, length - number * CONTENT_BYTES);
+            if (content.readNBytes(segment.array(), SALT_BYTES, size) < size) {
                 throw new EOFException("The content of '%s' ends before %d bytes.".formatted(name, length));
             }
-            var encrypted = Arrays.copyOf(salt, plain.length + OVERHEAD_BYTES);
             try {
-                cipher(Cipher.ENCRYPT_MODE, key, number).doFinal(plain, 0, plain.length, encrypted, SALT_BYTES);
+                begin(cipher, Cipher.ENCRYPT_MODE, key, number);
+                cipher.doFinal(
+                        ByteBuffer.wrap(segment.array(), SALT_BYTES, size),
+                        ByteBuffer.wrap(segment.array(), SALT_BYTES, size + TAG_BYTES));
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException("Cannot encrypt '%s'.".formatted(name), e);
             }
-            return encrypted;
+            segment.clear().limit(size + OVERHEAD_BYTES);
         }
     }
 }

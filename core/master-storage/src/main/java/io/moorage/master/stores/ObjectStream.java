@@ -10,7 +10,7 @@ public final class ObjectStream extends InputStream {
     /** A remote store is slow to respond to each read. Smaller reads are cheaper to collect. */
     private static final int REMOTE_READ_BYTES = 1 << 20;
 
-    private static final int LOCAL_READ_BYTES = 128 << 10;
+    private static final int LOCAL_READ_BYTES = 256 << 10;
 
     private final ObjectStore store;
     private final String key;
