@@ -137,7 +137,10 @@ public final class Moor {
 
     private static int execute(Invocation invocation, String... given) {
         if (given.length == 1 && COMPLETE_WITHOUT_ARGUMENTS.contains(given[0])) {
-            return callWithDefaults(given[0], invocation.withArguments(given));
+            return callWithDefaults(Objects.requireNonNull(VERBS.get(given[0])), invocation.withArguments(given));
+        }
+        if (given.length == 2 && given[0].equals("run") && !given[1].startsWith("-") && !given[1].startsWith("@")) {
+            return callWithDefaults(same -> new RunVerb(same, given[1]), invocation.withArguments(given));
         }
         String[] args = given.length == 0 ? new String[] {"help"} : given;
         if (args.length > 1 && VERBS.containsKey(args[0] + " " + args[1])) {
@@ -172,9 +175,9 @@ public final class Moor {
                 "Run 'moor help' for usage.");
     }
 
-    private static int callWithDefaults(String name, Invocation invocation) {
+    private static int callWithDefaults(Function<Invocation, Object> verb, Invocation invocation) {
         try {
-            return ((Verb) Objects.requireNonNull(VERBS.get(name)).apply(invocation)).call();
+            return ((Verb) verb.apply(invocation)).call();
         } catch (InterruptedException | RuntimeException broken) {
             return bug(broken, invocation);
         }

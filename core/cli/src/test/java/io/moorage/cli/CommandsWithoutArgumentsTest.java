@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.command.Verb;
+import io.moorage.cli.workload.RunVerb;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,5 +43,19 @@ class CommandsWithoutArgumentsTest {
 
         assertThat(result.errors()).contains("No master is configured.");
         assertThat(result).isEqualTo(terminal.run(name, "--output", "text"));
+    }
+
+    @Test
+    void shouldRunAFileAsTheParserWould() {
+        var invocation = Invocation.ofThisProcess();
+        var line = Moor.commands(invocation).get("run");
+        Verb parsed = line.getCommand();
+
+        line.parseArgs("web.yaml");
+
+        assertThat(parsed)
+                .usingRecursiveComparison()
+                .withEqualsForType((a, b) -> true, Invocation.class)
+                .isEqualTo(new RunVerb(invocation, "web.yaml"));
     }
 }

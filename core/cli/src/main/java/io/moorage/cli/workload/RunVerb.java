@@ -136,6 +136,12 @@ public final class RunVerb extends AskingVerb {
         super(invocation);
     }
 
+    /** Creates the command without flags, so that it can run without picocli, which takes a third of a short run. */
+    public RunVerb(Invocation invocation, String file) {
+        this(invocation);
+        this.file = file;
+    }
+
     @Override
     protected ExitCode run() throws InterruptedException {
         values = variables.values();

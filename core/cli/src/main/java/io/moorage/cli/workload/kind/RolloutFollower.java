@@ -33,9 +33,10 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
 
     private final KindClient kind;
     private final Goal goal;
-    private final Optional<EventStream> events;
     private final Map<String, String> printedStages = new HashMap<>();
     private final Set<String> knownExits = new HashSet<>();
+    private Optional<EventStream> events = Optional.empty();
+    private boolean subscribed;
     private int exitsSeen;
     private List<String> failingChecks = List.of();
     private String version;
@@ -59,7 +60,6 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
         this.kind = kind;
         this.goal = goal;
         version = goal.version();
-        events = subscribe(kind.master());
         earlier.ifPresent(report -> {
             report.placedTasks().forEach(task -> printedStages.put(task.id(), stage(task)));
             rollout(report).exits().stream()
@@ -183,6 +183,12 @@ public final class RolloutFollower extends Follower<WorkloadReport> implements A
 
     @Override
     protected void pause() throws InterruptedException {
+        // The events need a connection of their own, which a workload that has already settled is not worth.
+        if (!subscribed) {
+            subscribed = true;
+            events = subscribe(kind.master());
+            return; // The next read has what happened until now.
+        }
         if (events.isEmpty() || events.get().over()) {
             Thread.sleep(POLL_INTERVAL);
             return;
