@@ -190,6 +190,11 @@ public final class Master implements AutoCloseable {
         return kernel.ready();
     }
 
+    /** Lets the loaded plugins warm up in the background. A standby does that by itself. */
+    public void warmUpPlugins() {
+        kernel.plugins().host().warmUp();
+    }
+
     /** Gives roles these weights once this master is ready, unless somebody has set any: what operators decided since the first start stays. */
     public void weighFirst(Map<Role, Double> weights) {
         if (!weights.isEmpty()) {

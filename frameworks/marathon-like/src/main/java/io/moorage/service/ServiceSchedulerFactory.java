@@ -95,10 +95,14 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
         StateCodec.warmUp();
         var app = Blob.utf8("{\"cmd\": \"true\", \"env\": {\"NAME\": \"value\"}}");
         var request = new Request("PUT", "/v2/apps/warm-up", Map.of(), Map.of("content-type", "application/json"), app);
+        var definition = Blob.utf8("{\"moorage\": 1, \"kind\": \"service\", \"id\": \"other\", \"command\": \"true\"}");
+        var submission = new Request(
+                "PUT", SchedulerDescription.WORKLOADS_PATH + "/service", Map.of(), request.headers(), definition);
         var scheduler = create(start);
         for (var event : List.of(
                 new SchedulerEvent.Subscribed(new FrameworkId("warm-up")),
-                new SchedulerEvent.Requested(new RequestId(1), request))) {
+                new SchedulerEvent.Requested(new RequestId(1), submission),
+                new SchedulerEvent.Requested(new RequestId(2), request))) {
             scheduler.on(new Delivery(start.now(), start.entropy(), event));
         }
     }

@@ -22,8 +22,9 @@ public interface SchedulerFactory extends ExtensionPoint {
     Scheduler create(Start start);
 
     /**
-     * Runs typical work on throwaway objects, so that the JVM has loaded the code before a failover needs it. A standby
-     * master may call this on any thread, also while {@link #create} runs. It must have no side effects.
+     * Runs typical work on throwaway objects, so that the JVM has loaded the code before a failover or the first
+     * request needs it. A master may call this on any thread, also while {@link #create} or a scheduler runs. It must
+     * have no side effects.
      *
      * @param start an empty state, for a scheduler whose calls are discarded
      */

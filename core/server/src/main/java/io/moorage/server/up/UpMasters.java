@@ -31,6 +31,7 @@ record UpMasters(
         beforeSingle.run();
         var running = RunningMaster.start(invocation, flags.master(), config -> config.needingAgent(true), log);
         var master = running.master();
+        LaunchWarmUp.start(master);
         return new UpMasters(List.of(running.address()), master.ready(), master.ended(), master);
     }
 }
