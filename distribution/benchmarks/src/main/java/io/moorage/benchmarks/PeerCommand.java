@@ -42,14 +42,23 @@ final class PeerCommand implements Callable<Integer> {
     @Parameters(paramLabel = "PEER", description = "nomad or kubernetes, whose programs must be on PATH")
     private String peer;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "nomad: starts of each system (default: 5)")
-    private int rounds = 5;
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "nomad: starts of each system, in turn without and with TLS (default: 10)")
+    private int rounds = 10;
 
     @Option(
             names = "--tasks",
             paramLabel = "N",
             description = "nomad: tasks for the memory per task; 0 omits it (default: 30)")
     private int tasks = 30;
+
+    @Option(
+            names = "--moor",
+            paramLabel = "MOOR",
+            description = "nomad: the launcher to measure, such as that of an unpacked release (default: this one)")
+    private Optional<Path> moor = Optional.empty();
 
     @Option(names = "--nodes", paramLabel = "N", description = "kubernetes: simulated nodes (default: 1000)")
     private int nodes = 1_000;
@@ -84,15 +93,15 @@ final class PeerCommand implements Callable<Integer> {
 
     private int nomad() throws IOException, InterruptedException {
         rejectOptions("--nodes", "--workloads", "--sizes");
-        if (System.getProperty("moorage.up.flags", "").lines().noneMatch(StartCache::maps)) {
-            throw FailedException.refused(
-                    "Cannot compare with Nomad.",
-                    "This build has no startup cache, or the launcher did not start the benchmark.",
-                    "Run 'moor cache', then the benchmark again.");
+        var measured = moor.orElseGet(PeerCommand::launcher).toAbsolutePath();
+        if (!Files.isRegularFile(measured)) {
+            throw invalid("'%s' is not a file. Name the 'moor' of an unpacked release with --moor.".formatted(measured));
         }
+        boolean cached = moor.isEmpty()
+                && System.getProperty("moorage.up.flags", "").lines().anyMatch(StartCache::maps);
         var setup = new NomadBenchmark.Setup(
-                launcher(),
-                parent.invocation().moorHome().resolve("cache"),
+                measured,
+                Optional.of(parent.invocation().moorHome().resolve("cache")).filter(any -> cached),
                 onPath("nomad", "Nomad", "Install Nomad, for example from conda-forge."),
                 Duration.ofSeconds(settleSeconds),
                 tasks,
@@ -101,7 +110,7 @@ final class PeerCommand implements Callable<Integer> {
     }
 
     private int kubernetes() throws IOException, InterruptedException {
-        rejectOptions("--rounds", "--tasks");
+        rejectOptions("--rounds", "--tasks", "--moor");
         if (!parent.tls()) {
             throw invalid("Kubernetes always uses TLS. Remove --no-tls.");
         }
