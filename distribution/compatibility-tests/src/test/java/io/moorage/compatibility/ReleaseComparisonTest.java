@@ -1,5 +1,6 @@
 package io.moorage.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.moorage.compatibility.ProcessCluster.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -85,9 +86,14 @@ class ReleaseComparisonTest {
         assertThat(cluster.client(client, "run", "web.json")).contains("/web");
         assertThat(cluster.client(client, "run", "nightly.json")).contains("nightly");
         assertThat(cluster.client(client, "run", "sweep.json")).contains("sweep");
-        assertThat(cluster.client(client, "ps")).contains("/web", "nightly");
+        // The master composes the output of this version's client, so it must be upgraded first.
+        if (client.equals(CURRENT)) {
+            assertThatThrownBy(() -> cluster.client(client, "ps")).hasMessageContaining("Upgrade the masters first");
+        } else {
+            assertThat(cluster.client(client, "ps")).contains("/web", "nightly");
+            assertThat(cluster.client(client, "describe", "web")).contains("/web");
+        }
         assertThat(cluster.client(client, "agents")).contains("localhost");
-        assertThat(cluster.client(client, "describe", "web")).contains("/web");
         assertThat(cluster.client(client, "logs", "web")).contains("serving");
         assertThat(cluster.client(client, "exec", "web", "--", "cat", "answer")).contains("42");
         assertThat(cluster.client(client, "batch", "run", "--cpus", "0.1", "--", "expr", "6", "*", "111"))
