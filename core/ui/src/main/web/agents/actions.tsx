@@ -2,7 +2,7 @@ import { ActionButton, DialogButton, Field, FormDialog, Notice, confirmingLosses
 import { apiPath, call } from '../data/http';
 import { useRights } from '../data/rights';
 import { useData } from '../data/use-data';
-import { plural, shortTaskId } from '../format';
+import { plural, shortenIds } from '../format';
 import type { AgentDetail, DrainPlan, DrainRequest } from '../schema';
 
 function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => void }) {
@@ -19,20 +19,11 @@ function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => vo
         This agent runs {plural(agent.tasks, 'task')}. Service instances and named volumes move first, if another agent can take them. The remaining tasks are killed at the
         deadline, and stay down until an agent has room for them. You can reactivate the agent when it is empty, or while named volumes are left.
       </p>
-      {agent.tasksWithVolumes?.length ? (
-        <Notice tone="warn">
-          {plural(agent.tasksWithVolumes.length, 'task')} with a persistent volume cannot move to another agent:{' '}
-          {agent.tasksWithVolumes.slice(0, 10).map(shortTaskId).join(', ')}. Such tasks stay stopped until you reactivate the agent.
+      {plan?.warnings.map((warning) => (
+        <Notice key={warning} tone="warn">
+          {shortenIds(warning)}
         </Notice>
-      ) : null}
-      {plan?.volumes
-        .filter(({ obstacle }) => obstacle)
-        .slice(0, 10)
-        .map(({ volume, obstacle }) => (
-          <Notice key={volume.id} tone="warn">
-            Volume {volume.name} is blocked: {obstacle}
-          </Notice>
-        ))}
+      ))}
       <Field label="Deadline in seconds" hint="How long services have to move, and jobs to finish. 0 kills all tasks at once.">
         <input name="deadline" type="number" min={0} required defaultValue="300" />
       </Field>

@@ -53,7 +53,7 @@ function Actions({ framework: { id, name, plugin, tasks } }: { framework: Framew
   return (
     <>
       <Explain id={id} />
-      {!plugin && may('tearDown') && <ActionButton class="danger" label="Tear down" question={question} run={() => call('DELETE', apiPath('frameworks', id))} />}
+      {!plugin && may('tearDown') && <ActionButton class="danger" label="Tear down" question={question} run={() => call('DELETE', apiPath('frameworks', id)).then(() => 'The framework was removed, and its tasks are being killed.')} />}
     </>
   );
 }

@@ -53,7 +53,7 @@ export function TopProblems() {
 const COLUMNS: Column<Problem>[] = [
   { ...severityColumn, id: 'rank' },
   { id: 'problem', title: 'Problem', cell: (problem) => <Description problem={problem} /> },
-  timeColumn('since', 'Since', (problem) => problem.since),
+  { ...timeColumn<Problem>('since', 'Since', ({ since }) => since), cell: ({ since }) => (since ? <Time iso={since} /> : <span class="muted">Not recorded</span>) },
 ];
 
 export function ProblemsPage() {

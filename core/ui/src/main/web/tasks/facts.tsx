@@ -27,5 +27,5 @@ export function pairs(values: Record<string, unknown> = {}) {
   return lines.length > 0 && lines;
 }
 
-/** Mesos has no reason for the move or recovery of a volume, so agents report that of a drain. The message tells them apart. */
-export const describeReason = (reason = ''): string => (reason.endsWith('AGENT_DRAINING') ? 'stopped for a drain or for its volume' : humanize(reason));
+/** Mesos has no reason for the move or recovery of a volume or for a shutdown, so agents report that of a drain. The message tells them apart. */
+export const describeReason = (reason = ''): string => (reason.endsWith('AGENT_DRAINING') ? 'stopped for a drain, a volume or a shutdown' : humanize(reason));

@@ -43,13 +43,13 @@ export const pastTasksTab = (scope: Query): Tab => ({
 
 /** Without a scope, it lists all workloads and offers a filter for them. */
 export function HistoryTable({ scope }: { scope?: Query }) {
-  const { workload = '', since = '', failed, cursors } = Object.fromEntries(useRoute().query);
+  const { workload = '', search = '', since = '', failed, cursors } = Object.fromEntries(useRoute().query);
   // The cursors of all pages up to this one, because the history pages in one direction only.
   const trail = cursors?.split(',') ?? [];
-  const settled = useDebounced(workload);
-  const filter = { workload: settled.trim(), since, failed, ...scope };
+  const settled = useDebounced(search);
+  const filter = { workload, search: settled.trim(), since, failed, ...scope };
   const { data, error, loading } = useHistory({ ...filter, limit: PAGE_SIZE, cursor: trail.at(-1) }, true);
-  const stale = loading || settled !== workload;
+  const stale = loading || settled !== search;
   const narrow = (change: Query) => setQuery({ ...change, cursors: undefined });
   const step = (label: string, target: string[] | undefined) => (
     <button type="button" class="small" aria-disabled={!target} onClick={() => target && !stale && setQuery({ cursors: target.join(',') })}>
@@ -64,10 +64,10 @@ export function HistoryTable({ scope }: { scope?: Query }) {
           <input
             type="search"
             aria-label="Workload ID"
-            placeholder="Exact workload ID"
+            placeholder="Search workload IDs"
             maxLength={256}
-            value={workload}
-            onInput={(event) => narrow({ workload: event.currentTarget.value })}
+            value={search || workload}
+            onInput={(event) => narrow({ search: event.currentTarget.value, workload: undefined })}
           />
         )}
         <select aria-label="Period" value={since} onChange={(event) => narrow({ since: event.currentTarget.value })}>

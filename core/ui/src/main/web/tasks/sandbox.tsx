@@ -93,6 +93,8 @@ function Files({ place }: { place: Place }) {
   );
 }
 
+const isFile = ({ directory, unreadable }: FileEntry): boolean => !directory && !unreadable;
+
 function Directory({ place, path }: { place: Place; path: string }) {
   const result = useData<FileList>(sandboxPath('files', place, path), { intervalMillis: 5_000 });
   const columns: Column<FileEntry>[] = [
@@ -100,23 +102,24 @@ function Directory({ place, path }: { place: Place; path: string }) {
       id: 'name',
       title: 'Name',
       value: (entry) => baseName(entry.path),
-      cell: (entry) => (
-        <button
-          type="button"
-          class="link"
-          onClick={() => (entry.directory ? openDirectory(entry.path) : setQuery({ file: entry.path, find: undefined }))}
-        >
-          <Icon icon={entry.directory ? Folder : File} />
-          {baseName(entry.path) + (entry.directory ? '/' : '')}
-        </button>
-      ),
+      cell: (entry) =>
+        entry.unreadable ? (
+          <span>
+            {baseName(entry.path)} <small>{entry.unreadable === 'link' ? 'symbolic link, not followed' : 'not a regular file'}</small>
+          </span>
+        ) : (
+          <button type="button" class="link" onClick={() => (entry.directory ? openDirectory(entry.path) : setQuery({ file: entry.path, find: undefined }))}>
+            <Icon icon={entry.directory ? Folder : File} />
+            {baseName(entry.path) + (entry.directory ? '/' : '')}
+          </button>
+        ),
     },
     {
       id: 'size',
       title: 'Size',
       numeric: true,
-      value: (entry) => (entry.directory ? 0 : entry.size),
-      cell: (entry) => !entry.directory && formatBytes(entry.size),
+      value: (entry) => (isFile(entry) ? entry.size : 0),
+      cell: (entry) => isFile(entry) && formatBytes(entry.size),
     },
     {
       id: 'modified',
@@ -129,7 +132,7 @@ function Directory({ place, path }: { place: Place; path: string }) {
       title: 'Actions',
       numeric: true,
       cell: (entry) =>
-        !entry.directory && (
+        isFile(entry) && (
           <ActionButton label={`Download ${baseName(entry.path)}`} class="small" run={() => download(place, entry.path)}>
             Download
           </ActionButton>

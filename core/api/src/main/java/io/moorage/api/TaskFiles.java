@@ -22,6 +22,9 @@ public record TaskFiles(List<Input> inputs, List<String> outputs) {
     /** A task with this label set to {@code true} does not fail because an output is missing. */
     public static final String OPTIONAL_LABEL = "moorage.outputs.optional";
 
+    /** The start of the message of a task that fails only because of its outputs. */
+    public static final String UNSAVED = "The command succeeded, but its outputs cannot be saved: ";
+
     private static final Pattern LOST = Pattern.compile("the outputs of task '([^']+)' are lost");
 
     /**
@@ -39,6 +42,11 @@ public record TaskFiles(List<Input> inputs, List<String> outputs) {
         public String lostMessage() {
             return "the outputs of task '%s' are lost".formatted(taskId.value());
         }
+    }
+
+    /** Returns whether a task has failed only because of its outputs. Its exit code is then the agent's, not the command's. */
+    public static boolean unsaved(TaskStatus status) {
+        return status.state() == TaskState.TASK_FAILED && status.message().startsWith(UNSAVED);
     }
 
     public TaskFiles {

@@ -18,6 +18,7 @@ import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.TaskUsage;
 import io.moorage.api.discovery.ServiceConnections;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.mesh.MeshPeer;
@@ -175,8 +176,22 @@ public sealed interface ToMaster extends LinkMessage {
      *
      * @param path relative to the sandbox
      * @param modifiedMillis since 1970
+     * @param unreadable "link" or "special", if it is neither a regular file nor a directory
      */
-    record FileEntry(String path, boolean directory, long size, long modifiedMillis) {}
+    record FileEntry(
+            String path,
+            boolean directory,
+            long size,
+            long modifiedMillis,
+            @Compatible("Only shown to users.") Optional<String> unreadable) {
+        public FileEntry {
+            unreadable = unreadable == null ? Optional.empty() : unreadable;
+        }
+
+        public FileEntry(String path, boolean directory, long size, long modifiedMillis) {
+            this(path, directory, size, modifiedMillis, Optional.empty());
+        }
+    }
 
     /** An executor has exited or was never started; its resources are free. */
     @TypeName("ExecutorExited")

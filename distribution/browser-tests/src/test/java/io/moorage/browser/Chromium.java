@@ -52,8 +52,11 @@ final class Chromium implements AutoCloseable {
 
     /** A page with a session of its own. */
     Page page(ColorScheme scheme) {
-        var context = browser.newContext(
-                new Browser.NewContextOptions().setColorScheme(scheme).setViewportSize(1280, 900));
+        // Each test cluster has a new certificate authority, which a user would import.
+        var context = browser.newContext(new Browser.NewContextOptions()
+                .setColorScheme(scheme)
+                .setViewportSize(1280, 900)
+                .setIgnoreHTTPSErrors(true));
         context.setDefaultTimeout(30_000);
         var page = context.newPage();
         page.onPageError(complaints::add);

@@ -51,7 +51,9 @@ class ShownResultsTest {
 
         host.world().restart();
         assertThat(page().at("/failure/cause").asText()).isEqualTo(cause + ".");
-        assertThat(host.get("/a/results").at("/results/0/exitCode").asInt()).isEqualTo(1);
+        var result = host.get("/a/results").at("/results/0");
+        assertThat(result.path("outcome").asText()).isEqualTo("missing_output");
+        assertThat(result.has("exitCode")).isFalse();
     }
 
     @Test

@@ -328,6 +328,11 @@ record EngineKind(
     }
 
     @Override
+    public int countMax() {
+        return ClusterReader.TASKS_MAX;
+    }
+
+    @Override
     public void scale(Change change, String component, int count) {
         var cluster = clusters.find(change.id()).orElseThrow();
         if (cluster.phase() != Cluster.Phase.ACTIVE) {

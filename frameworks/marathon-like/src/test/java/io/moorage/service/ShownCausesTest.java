@@ -3,8 +3,12 @@ package io.moorage.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthResult;
+import io.moorage.api.StatusReason;
+import io.moorage.api.StatusSource;
 import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -99,6 +103,70 @@ class ShownCausesTest extends FormatScenario {
         assertThat(page().has("failure")).isFalse();
         assertThat(page().at("/tabs/0/output/first/taskId").asText())
                 .isEqualTo(running().getFirst().value());
+    }
+
+    @Test
+    void shouldNotShowTheStopsOfTheClusterAsFailures() {
+        start(image(1));
+        pass(15);
+
+        for (var task : running()) {
+            host.send(new TaskStatus(
+                    task,
+                    TaskState.TASK_KILLED,
+                    StatusSource.AGENT,
+                    Optional.of(StatusReason.AGENT_DRAINING),
+                    "The cluster was shut down with 'moor down'.",
+                    Optional.empty(),
+                    host.now(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(new ExitStatus.Unknown())));
+        }
+
+        assertThat(page().has("failure")).isFalse();
+        assertThat(page().toString()).contains("was stopped: The cluster was shut down");
+        assertThat(row().get("status").asText()).isEqualTo("starting");
+        assertThat(host.get(KIND + "/web").get("state").asText()).isEqualTo("WAITING");
+    }
+
+    @Test
+    void shouldNotLeadWithAnExitOfTheRestoredVersionOnceItHasRecovered() {
+        failThirdVersion();
+        pass(60);
+        assertThat(page().has("failure")).isTrue();
+
+        host.update(running().getFirst(), TaskState.TASK_FAILED);
+        pass(15);
+
+        assertThat(page().has("failure")).isFalse();
+    }
+
+    @Test
+    void shouldDateACrashLoopFromItsFirstExit() {
+        start(image(1));
+        pass(15);
+        var first = host.now();
+
+        for (int i = 0; i < 3; i++) {
+            host.update(running().getFirst(), TaskState.TASK_FAILED);
+            pass(5);
+        }
+
+        assertThat(row().get("status").asText()).isEqualTo("crashing");
+        assertThat(row().get("sinceMillis").asLong()).isEqualTo(first.toEpochMilli());
+    }
+
+    @Test
+    void shouldScaleWithinTheLimitOfADefinition() {
+        start(image(1));
+
+        for (int count : List.of(50_001, 100_001)) {
+            assertThat(send("PATCH", KIND + "/web", "{'count':%d}".formatted(count), 422)
+                            .toString())
+                    .containsPattern("50,?000")
+                    .doesNotContainPattern("100,?000");
+        }
     }
 
     @Test

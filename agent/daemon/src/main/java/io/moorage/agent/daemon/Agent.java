@@ -80,6 +80,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,6 +116,7 @@ public final class Agent implements AutoCloseable {
     private final TaskHistory history = new TaskHistory();
     private final AtomicLong launchErrors = new AtomicLong();
     private final Duration recovery;
+    private final Set<ContainerId> stoppedContainers;
     private final MasterRequests requests = new MasterRequests();
     private final InputRequests inputs;
     private final BundleRequests bundles;
@@ -181,6 +183,10 @@ public final class Agent implements AutoCloseable {
                 settings.dataDirectory().resolve("journal"), settings.dataDirectory(), random::nextLong);
         recovery = Duration.ofNanos(System.nanoTime() - from);
         closers.push(journal);
+        stoppedContainers = new StoppedContainers(settings.dataDirectory())
+                .retain(journal.recovery().image().runningContainers().stream()
+                        .map(ContainerConfig::containerId)
+                        .collect(Collectors.toSet()));
         journal.recovery().reports().forEach(report -> LOG.warn("Journal: {}", report));
         var vertx = Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(2)
@@ -343,7 +349,7 @@ public final class Agent implements AutoCloseable {
                 offer(new AgentInput.Checked(id, status));
             }
         });
-        loop.start(new AgentInput.Started(bootId));
+        loop.start(new AgentInput.Started(bootId, stoppedContainers));
         runtimes.subscribe(diskWarning::runtimesChanged);
         runtimes.subscribeUnits(units -> offer(new AgentInput.UnitsChanged(units)));
         runtimes.subscribeResources(settings.resources(), total -> offer(new AgentInput.ResourcesChanged(total)));

@@ -150,7 +150,10 @@ final class SandboxFiles {
                         path,
                         attributes.isDirectory(),
                         attributes.size(),
-                        attributes.lastModifiedTime().toMillis()));
+                        attributes.lastModifiedTime().toMillis(),
+                        attributes.isSymbolicLink()
+                                ? Optional.of("link")
+                                : Optional.of("special").filter(any -> attributes.isOther())));
             } catch (NoSuchFileException e) {
                 // the task has removed it meanwhile
             }

@@ -107,6 +107,9 @@ class SandboxFilesTest {
         // then
         assertThat(root.entries()).extracting(ToMaster.FileEntry::path).containsExactly("link", "logs", "up");
         assertThat(root.entries()).extracting(ToMaster.FileEntry::directory).containsExactly(false, true, false);
+        assertThat(root.entries())
+                .extracting(entry -> entry.unreadable().orElse(""))
+                .containsExactly("link", "", "link");
         assertThat(logs.entries()).extracting(ToMaster.FileEntry::path).containsExactly("logs/app.log");
         assertThat(up.entries()).isEmpty();
         assertThat(up.error()).startsWith("Cannot list 'up'");

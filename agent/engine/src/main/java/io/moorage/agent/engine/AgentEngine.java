@@ -87,7 +87,7 @@ public final class AgentEngine {
         this.entropy.add(entropy);
         var turn = new Turn(image, now, this.entropy, config.info().ip(), displaced);
         switch (input) {
-            case AgentInput.Started started -> start(turn, started.bootId(), entropy);
+            case AgentInput.Started started -> start(turn, started, entropy);
             case AgentInput.LinkOpened opened -> linkOpened(turn, opened.linkId());
             case AgentInput.LinkClosed closed -> linkClosed(closed.linkId());
             case AgentInput.FromMaster said -> fromMaster(turn, said);
@@ -158,16 +158,17 @@ public final class AgentEngine {
         return session.registered();
     }
 
-    private void start(Turn turn, String newBootId, long entropy) {
+    private void start(Turn turn, AgentInput.Started started, long entropy) {
         if (bootId.isPresent()) {
             throw new IllegalStateException("Started was received more than once.");
         }
-        bootId = Optional.of(newBootId);
+        bootId = Optional.of(started.bootId());
         session.start(entropy);
         var resources = config.info().resources();
         if (turn.image().agentVersion() == 0 || !turn.image().resources().equals(resources)) {
             turn.journal(new JournalRecord.ResourcesStated(turn.image().agentVersion() + 1, resources));
         }
+        kills.stoppedOutside(turn, started.stopped());
         if (!turn.image().bootId().equals(bootId)) {
             turn.image()
                     .heldTasks()
@@ -178,7 +179,7 @@ public final class AgentEngine {
                     .heldExecutors()
                     .forEach(executor -> turn.journal(new JournalRecord.ExecutorEnded(executor.containerId())));
             // Last, so that a crash before this point repeats the rest.
-            turn.journal(new JournalRecord.BootSeen(newBootId));
+            turn.journal(new JournalRecord.BootSeen(started.bootId()));
         }
         executorTasks.resume(turn);
         frameworks.finishAll(turn, session);

@@ -16,6 +16,7 @@ import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** What reaches an agent's engine, one at a time. */
@@ -24,8 +25,17 @@ public sealed interface AgentInput {
      * The first input of every life.
      *
      * @param bootId of the host's kernel
+     * @param stopped the containers that an operator has stopped while no agent ran
      */
-    record Started(String bootId) implements AgentInput {}
+    record Started(String bootId, Set<ContainerId> stopped) implements AgentInput {
+        public Started {
+            stopped = Set.copyOf(stopped);
+        }
+
+        public Started(String bootId) {
+            this(bootId, Set.of());
+        }
+    }
 
     /**
      * A connection to a master is up.

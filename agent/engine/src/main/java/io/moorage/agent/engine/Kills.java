@@ -72,6 +72,16 @@ record Kills(
                         turn, held, Optional.of(ExecutorTimeouts.atMost(held.gracePeriod(config), maxGracePeriod)))));
     }
 
+    /** Attributes the exits that recovery is about to find to {@code moor down}. */
+    void stoppedOutside(Turn turn, Set<ContainerId> containers) {
+        for (var held : turn.image().heldTasks().filter(HeldTask::live).toList()) {
+            if (containers.contains(held.containerId())) {
+                turn.displaced().put(held.containerId(), "The cluster was shut down with 'moor down'.");
+                turn.journal(new JournalRecord.KillAsked(held.frameworkId(), held.taskId(), turn.now()));
+            }
+        }
+    }
+
     private static void blame(Turn turn, List<TaskKey> tasks, String cause) {
         tasks.forEach(key ->
                 live(turn, key).ifPresent(held -> turn.displaced().putIfAbsent(held.containerId(), cause)));

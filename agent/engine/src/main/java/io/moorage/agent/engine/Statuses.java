@@ -208,6 +208,9 @@ final class Statuses {
     }
 
     static TaskStatus gone(Turn turn, HeldTask held) {
+        if (turn.displaced().containsKey(held.containerId())) {
+            return killed(turn, held, StatusSource.AGENT, Optional.empty(), "");
+        }
         var sentence = "Task '%s' terminated because its host was restarted; its exit status is unknown."
                 .formatted(held.taskId().value());
         var status = status(

@@ -18,9 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent that an operator drains, or marks gone. */
 class LeavingTest {
@@ -241,6 +244,27 @@ class LeavingTest {
         assertThat(told(ended)).isEqualTo("+ContainerEnded remove");
         assertThat(statuses(otherEnded)).hasSize(1);
         assertThat(harness.engine.image().told()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"boot-1", "boot-2"})
+    void shouldNotReportAFailureForATaskThatWasStoppedWhileNoAgentRan(String bootId) {
+        for (var id : List.of("stopped", "crashed")) {
+            harness.launch(task(id));
+            harness.started(id);
+            harness.acknowledge(id);
+        }
+        harness.engine = new AgentEngine(harness.config, EngineHarness.replay(harness.journal), EngineHarness.SIZE);
+
+        harness.handle(new AgentInput.Started(bootId, Set.of(harness.container("stopped"))));
+        harness.exited("stopped", new ExitStatus.Unknown());
+        harness.exited("crashed", new ExitStatus.Unknown());
+
+        var status = harness.held("stopped").head().orElseThrow();
+        assertThat(status.state()).isEqualTo(TaskState.TASK_KILLED);
+        assertThat(status.disrupted()).isTrue();
+        assertThat(status.message()).contains("moor down");
+        assertThat(harness.held("crashed").head().orElseThrow().disrupted()).isFalse();
     }
 
     @Test

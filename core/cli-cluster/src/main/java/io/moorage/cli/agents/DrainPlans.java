@@ -89,6 +89,7 @@ final class DrainPlans {
                         + ", and restarts where the volume goes";
             case "replaced" ->
                 killsAtOnce ? "is killed at once, and then replaced" : "is replaced first if another agent can run it";
+            case "stranded" -> "is killed and stays down, because no other agent has room for it";
             case "asked" -> killsAtOnce ? "is killed at once" : "may finish or move; is killed by the deadline";
             default -> "is killed";
         };

@@ -107,7 +107,7 @@ public final class FilesVerb extends AskingVerb {
         say(row.formatted("BYTES", "MODIFIED", "PATH"));
         for (var entry : listing.files()) {
             say(row.formatted(
-                    entry.directory() ? "-" : entry.size(),
+                    entry.unreadable().orElse(entry.directory() ? "-" : Long.toString(entry.size())),
                     Instant.ofEpochMilli(entry.modifiedMillis()).truncatedTo(ChronoUnit.SECONDS),
                     ControlCharacters.escapeLine(entry.path()) + (entry.directory() ? "/" : "")));
         }

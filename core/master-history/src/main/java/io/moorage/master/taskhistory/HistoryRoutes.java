@@ -87,7 +87,8 @@ public final class HistoryRoutes implements Feature {
                 since(call),
                 plugins.withSteps(),
                 plugins::runsOf,
-                workloads.parts(call.caller(), call.query(Parts.PARAMETER)));
+                workloads.parts(call.caller(), call.query(Parts.PARAMETER)),
+                text(call, "search"));
         int limit = limit(call);
         var page = read(db -> new HistoryReader(db).tasks(filter, limit, text(call, "cursor")));
         return new TaskRunPage(

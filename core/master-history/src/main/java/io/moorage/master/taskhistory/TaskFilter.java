@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  * @param withSteps the kinds whose workloads include their steps
  * @param runsIn returns, for the kind of a workload, that of the workloads which are included as its runs, named {@code ID-TAG}
  * @param parts an owner with its children
+ * @param search a part of the workload's ID
  */
 public record TaskFilter(
         Optional<String> workload,
@@ -32,7 +33,8 @@ public record TaskFilter(
         Optional<Instant> since,
         Set<String> withSteps,
         UnaryOperator<Optional<String>> runsIn,
-        Optional<Parts> parts) {
+        Optional<Parts> parts,
+        Optional<String> search) {
     /** The short form of {@code APP.instance-UUID.CONTAINER.NUMBER} is {@code APP.UUID}, with a cut UUID, and for pods the container. */
     private static final Pattern SHORT_FORM = Pattern.compile("(.+)\\.([0-9a-f][-0-9a-f]*)");
 
@@ -58,6 +60,7 @@ public record TaskFilter(
                 since,
                 withSteps,
                 any -> Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -71,6 +74,12 @@ public record TaskFilter(
             all.add(workloadCondition(workload, kind, values));
         }
         parts.ifPresent(selected -> all.add(anyOf(List.copyOf(selected.all()), values)));
+        search.map(TaskFilter::withoutSlash).ifPresent(text -> {
+            // The subquery makes SQLite scan an index that has the workload, instead of the table with its bodies.
+            all.add("family IN (SELECT family FROM entries WHERE %1$s) AND %1$s"
+                    .formatted("instr(lower(workload), lower(?))"));
+            values.addAll(List.of(text, text));
+        });
         if (failed) {
             all.add("failed");
         }

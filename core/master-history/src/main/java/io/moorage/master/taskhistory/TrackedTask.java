@@ -155,15 +155,19 @@ record TrackedTask(
             case TASK_KILLED -> failure.isPresent() ? "failed" : "killed";
             default -> "lost";
         };
+        boolean missingOutput = status.filter(TaskFiles::unsaved).isPresent();
         return new TaskEnd(
                 ended.at(),
                 status.filter(TaskStatus::preempted).isPresent() ? "evicted" : outcome,
                 ended.state().name(),
-                status.flatMap(TaskStatus::exit)
+                status.filter(any -> !missingOutput)
+                        .flatMap(TaskStatus::exit)
                         .flatMap(exit -> exit instanceof ExitStatus.Exited exited
                                 ? Optional.of(exited.code())
                                 : Optional.empty()),
-                status.flatMap(TaskStatus::reason).map(StatusReason::name),
+                missingOutput
+                        ? Optional.of("MISSING_OUTPUT")
+                        : status.flatMap(TaskStatus::reason).map(StatusReason::name),
                 failure.orElse("")
                         .concat(shortened(status.map(TaskStatus::message).orElse("")))
                         .strip());

@@ -31,7 +31,7 @@ public record WorkloadRow(
         List<Event> events,
         JsonNode obstacles) {
     private static final int EVENTS_MAX = 5;
-    private static final List<String> OBSTACLES = List.of("waiting", "unreachable", "alternativeFix");
+    private static final List<String> OBSTACLES = List.of("waiting", "unreachable", "alternativeFix", "sinceMillis");
     private static final List<String> BROKEN = List.of("crashing", "stuck", "unhealthy");
     private static final List<String> STATUSES =
             Stream.of(ListEntry.Status.values()).map(ListEntry.Status::label).toList();
@@ -126,6 +126,11 @@ public record WorkloadRow(
 
     public Optional<Instant> changedAt() {
         return events.stream().map(Event::at).max(Comparator.naturalOrder());
+    }
+
+    /** Returns when its bad status began, if its kind reports that. */
+    public Optional<Instant> since() {
+        return obstacles.optional("sinceMillis").map(millis -> Instant.ofEpochMilli(millis.asLong()));
     }
 
     public Subject subject() {

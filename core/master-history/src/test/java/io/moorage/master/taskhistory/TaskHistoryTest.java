@@ -336,15 +336,28 @@ class TaskHistoryTest {
                 new Parts.Part("batch", "migrate"),
                 new Parts.Part("services", "/other")));
 
-        assertThat(withRuns(Optional.empty(), Optional.empty(), Optional.of(parts)))
+        assertThat(withRuns(Optional.empty(), Optional.empty(), Optional.of(parts), Optional.empty()))
                 .containsExactlyInAnyOrder("nightly-0123abcd", "migrate");
     }
 
-    private List<String> withRuns(Optional<String> kind) throws IOException {
-        return withRuns(Optional.of("nightly"), kind, Optional.empty());
+    @Test
+    void shouldFindAWorkloadByAPartOfItsId() throws IOException {
+        for (var name : List.of("nightly-report", "ci--Report", "ci--build")) {
+            report(launch(name, info -> info.name(name)), TASK_FINISHED);
+        }
+
+        assertThat(withRuns(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of("rePo")))
+                .containsExactlyInAnyOrder("nightly-report", "ci--Report");
+        assertThat(withRuns(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of("%")))
+                .isEmpty();
     }
 
-    private List<String> withRuns(Optional<String> workload, Optional<String> kind, Optional<Parts> parts)
+    private List<String> withRuns(Optional<String> kind) throws IOException {
+        return withRuns(Optional.of("nightly"), kind, Optional.empty(), Optional.empty());
+    }
+
+    private List<String> withRuns(
+            Optional<String> workload, Optional<String> kind, Optional<Parts> parts, Optional<String> search)
             throws IOException {
         var filter = new TaskFilter(
                 workload,
@@ -356,7 +369,8 @@ class TaskHistoryTest {
                 Optional.empty(),
                 Set.of(),
                 any -> Optional.of("batch"),
-                parts);
+                parts,
+                search);
         return list(filter).stream().map(TaskRun::id).toList();
     }
 

@@ -51,18 +51,20 @@ final class ProblemFinder {
     ProblemFinder masters(List<MembershipApi.Master> masters) {
         var silent = masters.stream()
                 .filter(master -> master.state().equals("SILENT"))
-                .map(MembershipApi.Master::address)
                 .toList();
         int responding = masters.size() - silent.size();
         int quorum = masters.size() / 2 + 1;
-        for (var address : silent) {
+        for (var master : silent) {
+            var address = master.address();
             problems.add(new Problem(
                             responding <= quorum,
                             "master",
                             new Subject(Subject.Type.MASTER, address),
                             "Master %s is not responding".formatted(address),
                             "%d of %d masters respond, and the cluster needs %d."
-                                    .formatted(responding, masters.size(), quorum))
+                                    .formatted(responding, masters.size(), quorum),
+                            master.silentMillis()
+                                    .map(millis -> Instant.now().minusMillis(millis).truncatedTo(ChronoUnit.SECONDS)))
                     .alertedAs(Problem.CONNECTION));
         }
         return this;
@@ -273,7 +275,8 @@ final class ProblemFinder {
                                     row.title() + " is down",
                                     ("No instance is ready. "
                                                     + explain.apply(row).message())
-                                            .strip())
+                                            .strip(),
+                                    row.since())
                             .alertedAs(OUTAGE));
                 }
                 continue;
@@ -284,7 +287,8 @@ final class ProblemFinder {
                     row.status(),
                     row.subject(),
                     row.title() + title,
-                    explain.apply(row).message());
+                    explain.apply(row).message(),
+                    row.since());
             // Workloads that do not belong to the operator have 'notify' for anything less than an outage.
             problems.add(outage || row.traits().privileged() ? problem.alertedAs(OUTAGE) : problem.notAlerted());
         }

@@ -5,6 +5,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
@@ -316,6 +317,9 @@ abstract sealed class TaskRow {
                     .put("at", update.timestamp().toString())
                     .put("state", update.state().name())
                     .put("message", update.message());
+            if (TaskFiles.unsaved(update)) {
+                continue; // The message is all; the reason and the exit code would mislead.
+            }
             update.reason().ifPresent(reason -> event.put("reason", reason.name()));
             update.healthy().ifPresent(healthy -> event.put("healthy", healthy));
             update.exit().ifPresent(exit -> event.put("exit", ChangeText.exit(exit)));

@@ -73,6 +73,18 @@ class ProblemFinderTest {
                 .containsExactly(critical);
     }
 
+    @ParameterizedTest
+    @CsvSource({"crashing", "stuck", "unschedulable", "unhealthy", "starting"})
+    void shouldDateTheProblemOfAWorkload(String status) {
+        var json = JsonText.object().put("id", "/web").put("status", status).put("desired", 1);
+        json.put("sinceMillis", NOW.minusSeconds(90).toEpochMilli());
+        var rows = new WorkloadIndex.Result(List.of(Rows.read("service", json)), List.of());
+
+        assertThat(new ProblemFinder().workloads(rows, row -> row, NOW).problems())
+                .map(Problem::since)
+                .containsExactly(Optional.of(NOW.minusSeconds(90)));
+    }
+
     @Test
     void shouldNotCallAWorkingServiceFailedForAnUpdateThatWasRolledBack() {
         var json = JsonText.object().put("id", "/web").put("status", "ready");

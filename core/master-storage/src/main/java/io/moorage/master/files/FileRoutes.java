@@ -66,8 +66,8 @@ public final class FileRoutes implements Feature {
             return;
         }
         var entries = listing.entries().stream()
-                .map(entry ->
-                        new TaskApi.FileEntry(entry.path(), entry.directory(), entry.size(), entry.modifiedMillis()));
+                .map(entry -> new TaskApi.FileEntry(
+                        entry.path(), entry.directory(), entry.size(), entry.modifiedMillis(), entry.unreadable()));
         Answers.json(context, 200, new TaskApi.FileList(entries.toList()));
     }
 

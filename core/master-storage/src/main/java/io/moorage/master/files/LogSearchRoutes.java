@@ -99,7 +99,8 @@ public final class LogSearchRoutes implements Feature {
                 since,
                 plugins.withSteps(),
                 plugins::runsOf,
-                workloads.parts(call.caller(), call.query(Parts.PARAMETER)));
+                workloads.parts(call.caller(), call.query(Parts.PARAMETER)),
+                Optional.empty());
         try {
             return history.latest(filter, TASKS_MAX + 1);
         } catch (IOException e) {

@@ -63,7 +63,11 @@ public final class AgentApi {
             @Field(acceptsNull = true) Optional<Duration> maxGracePeriodSeconds,
             @Field(LossRequest.LOSE) Optional<List<String>> lose) {}
 
-    public record DrainPlan(boolean connected, List<DrainedTask> tasks, List<DrainedVolume> volumes) {}
+    public record DrainPlan(
+            boolean connected,
+            List<DrainedTask> tasks,
+            List<DrainedVolume> volumes,
+            @Field("Sentences about what cannot move.") List<String> warnings) {}
 
     public record DrainedTask(
             String id,
@@ -72,8 +76,8 @@ public final class AgentApi {
 
             @Field(
                     value =
-                            "The plugin of an asked task may let it finish or move it. A stopped one has a persistent volume.",
-                    oneOf = {"replaced", "follows-volume", "asked", "stopped", "killed"})
+                            "The plugin of an asked task may let it finish or move it. A stopped one has a persistent volume. No other agent has room for a stranded one.",
+                    oneOf = {"replaced", "stranded", "follows-volume", "asked", "stopped", "killed"})
             String outcome) {}
 
     public record DrainedVolume(

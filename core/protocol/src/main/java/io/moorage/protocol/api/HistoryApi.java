@@ -24,6 +24,7 @@ public final class HistoryApi {
     private static final Parameter CURSOR = Parameter.text("cursor", "The value of `next` in the previous page.");
     private static final Parameter[] TASK_FILTERS = {
         Parameter.text("workload", "A workload ID. A workflow includes its steps."),
+        Parameter.text("search", "A part of a workload ID, in any case."),
         ListApi.OWNER,
         Parameter.text("task", "A task ID, its short form, or the start of either."),
         Parameter.text("kind", "The ID of a scheduler plugin, or `mesos` for external frameworks."),

@@ -79,7 +79,16 @@ public final class TaskApi {
 
     public record FileList(List<FileEntry> files) {}
 
-    public record FileEntry(String path, boolean directory, long size, long modifiedMillis) {}
+    public record FileEntry(
+            String path,
+            boolean directory,
+            long size,
+            long modifiedMillis,
+
+            @Field(
+                    value = "Present for a symbolic link, a pipe, a socket or a device. Agents open none of these.",
+                    oneOf = {"link", "special"})
+            Optional<String> unreadable) {}
 
     public record ExecRequest(
             List<String> command,

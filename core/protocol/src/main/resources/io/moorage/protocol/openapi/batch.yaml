@@ -454,7 +454,7 @@ components:
           $ref: '#/components/schemas/Labels'
         exitCode: {type: integer}
         signal: {type: integer}
-        outcome: {type: string}
+        outcome: {type: string, description: 'How it failed. With `missing_output`, there is no `exitCode`.'}
         sentence: {type: string}
         tries: {type: integer}
         launches: {type: integer, description: 'Present if it exceeds `tries`, which omits disrupted launches and starts again at a retry request.'}

@@ -1,5 +1,6 @@
 package io.moorage.server.agent;
 
+import io.moorage.agent.daemon.StoppedContainers;
 import io.moorage.agent.runtime.docker.DockerConfig;
 import io.moorage.agent.runtime.docker.DockerContainerizer;
 import io.moorage.agent.runtime.docker.DockerDiscovery;
@@ -126,7 +127,10 @@ public final class DockerPart {
     /** Ends the containers of a stopped agent; how many there were. Without an engine none runs. */
     public static int end(Path data) {
         try {
-            return usedBefore(data) ? new LeftContainers(owner(data)).end(RecordedTasks.read(data)::gracePeriod) : 0;
+            return usedBefore(data)
+                    ? new LeftContainers(owner(data))
+                            .end(RecordedTasks.read(data)::gracePeriod, new StoppedContainers(data)::add)
+                    : 0;
         } catch (EngineUnavailableException none) {
             return 0;
         }

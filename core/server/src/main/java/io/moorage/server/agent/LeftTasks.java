@@ -1,5 +1,6 @@
 package io.moorage.server.agent;
 
+import io.moorage.agent.daemon.StoppedContainers;
 import io.moorage.agent.keeper.KeeperClient;
 import io.moorage.agent.keeper.KeeperListener;
 import io.moorage.agent.keeper.KeeperTask;
@@ -70,6 +71,9 @@ public final class LeftTasks {
                         .forEach(task -> pids.put(new ContainerId(task.id().value()), (long)
                                 task.identity().pid()));
             }
+            running(client)
+                    .forEach(task -> new StoppedContainers(agentData)
+                            .add(new ContainerId(task.id().value())));
             int stopped = new ProcessShutdown(recorded.processTasks(pids), process, RecordedTasks.GRACE_DEFAULT).run();
             awaitNoneRunning(client, exits);
             var answered = client.shutdown(true);

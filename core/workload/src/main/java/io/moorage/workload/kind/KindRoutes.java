@@ -526,7 +526,7 @@ public final class KindRoutes {
         if (!body.has("count")) {
             body.invalidAt("count", "Is required.");
         }
-        int count = body.integer("count", 0, 0, COUNT_MAX);
+        int count = body.integer("count", 0, 0, Math.min(COUNT_MAX, kind.countMax()));
         body.rejectUnknown();
         requireValid();
         track(kind, turn, change.id(), true, () -> kind.scale(change, component, count));

@@ -91,9 +91,16 @@ public final class ListEntry {
         return this;
     }
 
+    /** Sets when a bad status began, for the list of problems. */
+    public ListEntry since(Instant at) {
+        json.put("sinceMillis", at.toEpochMilli());
+        return this;
+    }
+
     /** Sets the status UNSCHEDULABLE. The cause is the nearest miss, or else the report's own explanation. */
     public ListEntry unschedulable(WaitingWork work) {
         waiting(work, true);
+        work.ledger().ifPresent(ledger -> since(ledger.lastUsedAt().orElse(ledger.since())));
         var cause = work.nearestMiss()
                 .map(miss -> miss.verdict().sentence())
                 .orElseGet(() -> String.join(" ", work.sentences()));

@@ -34,7 +34,7 @@ public final class Rollout {
      * An exit that nobody asked for.
      *
      * @param result such as "exit code 1"
-     * @param failure false if the task was allowed to finish
+     * @param failure false if the task was allowed to finish, or the cluster has stopped it
      */
     public record Exit(
             TaskId task,

@@ -75,6 +75,12 @@ public interface WorkloadKind {
         return change.role();
     }
 
+    /** Returns the largest count that {@link #scale} accepts, so that an error states the same limit as a definition's. */
+    @Experimental(since = "0.6")
+    default int countMax() {
+        return KindRoutes.COUNT_MAX;
+    }
+
     /** Resizes an existing {@link Workload#scalableComponent}. The count is at most {@link KindRoutes#COUNT_MAX}. */
     default void scale(Change change, String component, int count) {
         throw new RejectedException(422, "This kind of workload cannot be scaled.");

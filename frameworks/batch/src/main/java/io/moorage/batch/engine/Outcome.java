@@ -70,8 +70,8 @@ public record Outcome(Kind kind, int detail) {
         };
     }
 
-    /** Returns the code of a task that has {@link Kind#EXITED}, as its agent reported it. It is never that of a success. */
-    public int exitCode() {
+    /** Returns the code by which a task that has {@link Kind#EXITED} is retried. It is never that of a success. */
+    int exitCode() {
         return Math.max(1, detail);
     }
 

@@ -24,9 +24,6 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     /** Agents that drop tasks before they run bound by nothing else how fast that is repeated. */
     static final BackoffPolicy PAUSES = new BackoffPolicy(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
 
-    /** The start of an agent's message for a task that it fails with exit code 1 because of its outputs. */
-    private static final String OUTPUTS_UNSAVED = "The command succeeded, but its outputs cannot be saved: ";
-
     private final BatchState state;
 
     TaskFacts(BatchState state) {
@@ -141,7 +138,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         if (end.cause() == TaskEnd.Cause.TIME_LIMIT) {
             return Outcome.of(Outcome.Kind.TIMED_OUT);
         }
-        if (end.result() == TaskEnd.Result.FAILED && status.message().startsWith(OUTPUTS_UNSAVED)) {
+        if (TaskFiles.unsaved(status)) {
             return Outcome.OUTPUTS_UNSAVED;
         }
         return switch (end.result()) {
@@ -262,7 +259,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     static void note(Turn turn, Job job, LiveTask task, Outcome outcome, String message) {
         int index = job.definition().work().range().index(task.ordinal());
         boolean repeats = outcome.detail() != 0 && ExitMessages.onlyStatesExit(message);
-        var suffix = message.isEmpty() || repeats ? "." : ": %.300s".formatted(message.replace(OUTPUTS_UNSAVED, ""));
+        var suffix = message.isEmpty() || repeats ? "." : ": %.300s".formatted(message.replace(TaskFiles.UNSAVED, ""));
         job.failed(new Job.Failure(
                 index,
                 task.taskId(),

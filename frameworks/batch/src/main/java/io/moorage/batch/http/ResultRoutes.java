@@ -92,14 +92,19 @@ record ResultRoutes(BatchEngine engine) {
                 .parameters(ordinal)
                 .forEach((name, value) -> json.withObjectProperty("parameters").put(name, value));
         var outcome = job.outcome(ordinal);
+        boolean missingOutput = outcome.equals(Outcome.OUTPUTS_UNSAVED);
         switch (outcome.kind()) {
-            case SUCCEEDED -> json.put("exitCode", 0);
-            case EXITED -> json.put("exitCode", outcome.exitCode());
+            case SUCCEEDED, EXITED -> {
+                // Clients take code 0 for a success, and any other would blame the command.
+                if (!missingOutput) {
+                    json.put("exitCode", outcome.detail());
+                }
+            }
             case SIGNALLED -> json.put("signal", outcome.detail());
             case NONE, OUT_OF_MEMORY, TIMED_OUT, KILLED, NOT_STARTED, UNKNOWN -> {}
         }
         if (outcome.kind().failed()) {
-            json.put("outcome", JobJson.name(outcome.kind()));
+            json.put("outcome", missingOutput ? "missing_output" : JobJson.name(outcome.kind()));
             json.put("sentence", "Task %d %s.".formatted(index, outcome.sentence()));
         }
         int tries = job.tries(ordinal) + (state.equals("live") ? 1 : 0);

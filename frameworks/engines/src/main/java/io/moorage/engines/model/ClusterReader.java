@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /** Merges a definition with its template and validates the result. It reads the older syntax for imports, and leaves the format to {@link FormatReader}. */
 public final class ClusterReader {
-    static final int TASKS_MAX = 2000;
+    public static final int TASKS_MAX = 2000;
     public static final int DEMAND_MAX = 100;
     static final String REVOCABLE = "revocable";
     private static final String PROTECTED = "protected";

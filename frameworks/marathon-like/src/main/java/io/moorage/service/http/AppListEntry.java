@@ -15,6 +15,7 @@ import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.ListEntry.Status;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +48,9 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                 .column("deployment", deployment().map(Deployment::id).orElse(""));
         addEvents(entry);
         addObstacles(entry);
+        if (ready < desired() || unhealthy > 0 || !engine.state().history(app.id()).exits().isEmpty()) {
+            entry.since(troubledSince(unhealthy));
+        }
         var problem = withProblem(entry, ready, unhealthy);
         return problem.isPresent() ? problem.get() : withProgress(entry, ready);
     }
@@ -57,6 +61,41 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                 .filter(Instance::works)
                 .count();
         return ready >= desired() && crash(ready).isEmpty();
+    }
+
+    /** Returns when the app last worked as it should, or else when it got a configuration that never has. */
+    private Instant troubledSince(int unhealthy) {
+        var history = engine.state().history(app.id());
+        if (history.lastHealthy().filter(version -> !version.isBefore(app.configVersion())).isEmpty()) {
+            return app.configVersion();
+        }
+        var firstExit = now;
+        for (var exit : history.exits()) {
+            if (exit.at().plus(EXIT_WINDOW).isAfter(firstExit) && exit.at().isAfter(app.configVersion())) {
+                firstExit = exit.at();
+            }
+        }
+        var failing = unhealthy > 0 || counts().unreachable() > 0 ? instances() : Stream.<Instance>empty();
+        return Stream.concat(failing.flatMap(AppListEntry::lastWorked), Stream.of(firstExit).filter(now::isAfter))
+                .min(Comparator.naturalOrder())
+                .orElseGet(() -> history.exits().stream()
+                        .findFirst()
+                        .map(Exit::at)
+                        .filter(app.version()::isBefore)
+                        .orElse(app.version()));
+    }
+
+    /** Is empty for an instance without a fault. */
+    private static Stream<Instant> lastWorked(Instance instance) {
+        if (!instance.failsChecks()) {
+            return instance.unreachableSince().stream();
+        }
+        return instance.details().healthResults().stream()
+                .filter(result -> !result.alive())
+                .flatMap(result -> result.lastSuccess().stream())
+                .findFirst()
+                .or(instance::startedAt)
+                .stream();
     }
 
     private void addEvents(ListEntry entry) {

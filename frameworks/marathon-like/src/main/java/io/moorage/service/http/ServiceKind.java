@@ -14,6 +14,7 @@ import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.format.StoredForm;
 import io.moorage.service.model.AppId;
+import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.EntryPort;
 import io.moorage.service.report.ProxyRoutes;
@@ -302,6 +303,11 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     }
 
     @Override
+    public int countMax() {
+        return AppLimits.INSTANCES_MAX;
+    }
+
+    @Override
     public void scale(Change change, String component, int count) {
         require(engine.commands().scale(change.turn(), id(change), count, change.force()));
     }
@@ -355,7 +361,8 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
     private static Optional<String> failure(ServiceEngine engine, App app, Instant now) {
         var history = engine.state().history(app.id());
         var exits = history.exits().stream()
-                .filter(exit -> exit.version().equals(app.version())
+                .filter(exit -> !exit.disrupted()
+                        && exit.version().equals(app.version())
                         && exit.at().plus(EXIT_WINDOW).isAfter(now))
                 .toList();
         return history.outcome(app.version())

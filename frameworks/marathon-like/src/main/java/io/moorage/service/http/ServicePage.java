@@ -157,16 +157,18 @@ record ServicePage(ServiceEngine engine, App app, Instant now) {
         }
     }
 
-    /** Returns the latest exit, unless the app has changed or recovered since. */
+    /** Returns the latest exit that the cluster has not caused, unless the app has changed or recovered since. */
     private Optional<Exit> currentCrash(Explanation explanation, JsonNode progress) {
         var failed = progress.optional("failedDeployment");
         var since = failed.map(failure -> Instant.parse(failure.path("version").asText()))
                 .orElse(app.version());
-        boolean unsettled = explanation.nextTryAt().isPresent() || progress.has("deployment") || failed.isPresent();
+        boolean unsettled = explanation.nextTryAt().isPresent() || progress.has("deployment");
         return explanation.exits().stream()
+                .filter(exit -> !exit.disrupted())
                 .findFirst()
                 .filter(exit -> !exit.at().isBefore(since))
                 .filter(exit -> unsettled
+                        || (failed.isPresent() && exit.version().equals(since))
                         || (exit.at().plus(RECENT_EXIT).isAfter(now)
                                 && !new AppListEntry(engine, app, now).hasRecovered()));
     }

@@ -231,9 +231,9 @@ final class ServiceProgress {
                 exit.agentId(),
                 exit.host(),
                 exit.at(),
-                exit.failedHealthCheck() ? "failed health check" : result,
+                exit.failedHealthCheck() ? "failed health check" : exit.disrupted() ? "stopped" : result,
                 exit.message(),
-                !(finished() && result.equals("exit code 0")),
+                !exit.disrupted() && !(finished() && result.equals("exit code 0")),
                 exit.failedHealthCheck());
     }
 

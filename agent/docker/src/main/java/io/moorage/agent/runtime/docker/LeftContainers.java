@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Containers that go on under the engine when their agent has stopped. Every call blocks for the engine's answer. */
@@ -45,16 +46,18 @@ public final class LeftContainers {
     /**
      * Stops all of them in parallel, each with its grace period, and removes them.
      *
+     * @param stopping receives each running container before it is stopped
      * @return how many ran
      */
-    public int end(Function<ContainerId, Duration> gracePeriods) throws EngineUnavailableException {
+    public int end(Function<ContainerId, Duration> gracePeriods, Consumer<ContainerId> stopping)
+            throws EngineUnavailableException {
         try (var engine = new DockerEngine(Optional.empty(), CALL_MAX)) {
             var running = runningTasks(engine);
             try (var threads = Executors.newCachedThreadPool()) {
                 for (var container : running) {
-                    var grace = ContainerLabels.containerId(container.getLabels())
-                            .map(gracePeriods)
-                            .orElse(Duration.ZERO);
+                    var id = ContainerLabels.containerId(container.getLabels());
+                    id.ifPresent(stopping);
+                    var grace = id.map(gracePeriods).orElse(Duration.ZERO);
                     threads.execute(() -> stop(engine, container.getId(), grace));
                 }
             }

@@ -67,7 +67,7 @@ record TaskOutputs(HostUsers users, long bytesMax) {
                 ? new ContainerEvent.Exited(
                         exited.containerId(),
                         new ExitStatus.Exited(1),
-                        "The command succeeded, but its outputs cannot be saved: %s.".formatted(cause),
+                        TaskFiles.UNSAVED + cause + ".",
                         Optional.of(StatusReason.CONTAINER_LIMITATION))
                 : exited;
     }

@@ -362,6 +362,9 @@ public final class BatchRunVerb extends AskingVerb {
         if (result.has("exitCode")) {
             return result.path("exitCode").asInt();
         }
+        if (BatchTaskFollower.lacksOutput(result)) {
+            return 1; // The follower has named the output.
+        }
         warn(result.path("sentence").asText());
         return switch (result.path("outcome").asText()) {
             case "signalled" -> SIGNAL_BASE + result.path("signal").asInt();

@@ -139,7 +139,7 @@ final class BatchTaskFollower {
             var results = poll();
             var unread = copy(results);
             if (results.stream().allMatch(BatchTaskFollower::isFinal)
-                    && (unread.stream().noneMatch(result -> result.has("exitCode"))
+                    && (unread.stream().noneMatch(result -> result.has("exitCode") || lacksOutput(result))
                             || ++finalReads == FINAL_READS_MAX)) {
                 report(results, unread);
                 return results;
@@ -163,11 +163,15 @@ final class BatchTaskFollower {
                 .limit(1)
                 .forEach(killed -> ending(killed).ifPresent(verb::warn));
         if (results.stream().anyMatch(result -> result.has("outcome"))) {
-            // An exit code says all, unless the agent set it because an output is missing.
+            // An exit code says all, but only the agent's message names a missing output.
             jobs.get(id).lastFailures().stream()
                     .filter(failure -> !unread.isEmpty() || failure.contains("outputs cannot be saved"))
-                    .limit(1)
-                    .forEach(verb::warn);
+                    .findFirst()
+                    .or(() -> results.stream()
+                            .filter(BatchTaskFollower::lacksOutput)
+                            .map(result -> result.path("sentence").asText())
+                            .findFirst())
+                    .ifPresent(verb::warn);
         }
     }
 
@@ -176,6 +180,10 @@ final class BatchTaskFollower {
         frameworkId = frameworkId.isEmpty() ? outage.bridge(jobs::frameworkId) : frameworkId;
         first = results.getFirst();
         return results;
+    }
+
+    static boolean lacksOutput(JsonNode result) {
+        return result.path("outcome").asText().equals("missing_output");
     }
 
     private static boolean isFinal(JsonNode result) {

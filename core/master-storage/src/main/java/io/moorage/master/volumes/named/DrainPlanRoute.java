@@ -1,6 +1,7 @@
 package io.moorage.master.volumes.named;
 
 import io.moorage.api.AgentId;
+import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
@@ -14,9 +15,14 @@ import io.moorage.protocol.api.AgentApi.DrainPlan;
 import io.moorage.protocol.api.AgentApi.DrainedTask;
 import io.moorage.protocol.api.AgentApi.DrainedVolume;
 import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Shows what a drain does with an agent's tasks and volumes. */
 public record DrainPlanRoute(VolumeViews views) implements Feature {
+    private static final int NAMES_MAX = 10;
+
     @Override
     public void mount(Routes routes) {
         routes.read(AgentApi.GET_DRAIN_PLAN, this::plan);
@@ -40,18 +46,61 @@ public record DrainPlanRoute(VolumeViews views) implements Feature {
                                 view.drainObstacle(volume))))
                 .sorted(Comparator.comparing(planned -> planned.volume().name()))
                 .toList();
-        var tasks = state.agent(id).stream()
-                .map(agent -> VisibleStateApplier.apply(state, agent, call.sight()))
-                .flatMap(agent -> agent.tasks().values().stream()
-                        .filter(task -> !task.latest().terminal())
-                        .map(task -> new DrainedTask(
-                                task.key().taskId().value(),
-                                task.key().frameworkId().value(),
-                                task.role().value(),
-                                outcome(state, agent, task))))
-                .sorted(Comparator.comparing(DrainedTask::id))
+        var tasks = state.agent(id)
+                .map(agent -> tasks(state, VisibleStateApplier.apply(state, agent, call.sight())))
+                .orElse(List.of());
+        var warnings = Stream.of(
+                warning(
+                        tasks,
+                        "stranded",
+                        "No other agent has room for %s. The drain kills such tasks at the deadline, and they stay down until an agent has room."),
+                warning(
+                        tasks,
+                        "stopped",
+                        "A persistent volume keeps %s on this agent. Such tasks stay stopped until you reactivate it."),
+                volumes.stream()
+                        .flatMap(planned -> planned.obstacle().stream()
+                                .map(cause -> "Volume '%s' is blocked: %s"
+                                        .formatted(planned.volume().name(), cause)))
+                        .limit(NAMES_MAX));
+        return new DrainPlan(
+                state.agent(id).filter(LiveAgent::connected).isPresent(),
+                tasks,
+                volumes,
+                warnings.flatMap(sentences -> sentences).toList());
+    }
+
+    private static List<DrainedTask> tasks(ClusterState state, LiveAgent agent) {
+        var live = agent.tasks().values().stream()
+                .filter(task -> !task.latest().terminal())
+                .sorted(Comparator.comparing(task -> task.key().taskId().value()))
                 .toList();
-        return new DrainPlan(state.agent(id).filter(LiveAgent::connected).isPresent(), tasks, volumes);
+        // During a drain, the room may already be taken by the replacements themselves.
+        boolean draining =
+                state.decided().agent(agent.id()).filter(AdmittedAgent::draining).isPresent();
+        var leaving = live.stream()
+                .filter(task -> !draining && outcome(state, agent, task).equals("replaced"))
+                .toList();
+        var stranded = StrandedTasks.among(leaving, agent, state).stream()
+                .map(LiveTask::key)
+                .collect(Collectors.toSet());
+        return live.stream()
+                .map(task -> new DrainedTask(
+                        task.key().taskId().value(),
+                        task.key().frameworkId().value(),
+                        task.role().value(),
+                        stranded.contains(task.key()) ? "stranded" : outcome(state, agent, task)))
+                .toList();
+    }
+
+    private static Stream<String> warning(List<DrainedTask> tasks, String outcome, String template) {
+        var ids = tasks.stream()
+                .filter(task -> task.outcome().equals(outcome))
+                .map(task -> "'" + task.id() + "'")
+                .toList();
+        var names = ids.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+                + (ids.size() > NAMES_MAX ? " and %d more".formatted(ids.size() - NAMES_MAX) : "");
+        return ids.isEmpty() ? Stream.empty() : Stream.of(template.replace("%s", names));
     }
 
     private static String outcome(ClusterState state, LiveAgent agent, LiveTask task) {

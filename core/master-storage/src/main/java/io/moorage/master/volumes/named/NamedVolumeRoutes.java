@@ -133,7 +133,10 @@ public record NamedVolumeRoutes(VolumeViews views) implements Feature {
                 new VolumeChange.Undestroy(role, name),
                 "delete",
                 new VolumeChange.Delete(role, name, volume.id()));
+        boolean canMove = volume.move().isPresent()
+                || call.published().state().offerableAgents().stream().anyMatch(agent -> !volume.heldBy(agent.id()));
         return changes.entrySet().stream()
+                .filter(change -> canMove || !change.getKey().equals("move"))
                 .filter(change -> call.master()
                         .authority()
                         .refusal(call.caller(), new Command.ChangeVolume(new Ticket(0), change.getValue()))

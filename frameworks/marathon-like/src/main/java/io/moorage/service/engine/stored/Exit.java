@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * How an instance ended that nobody had asked to end.
  *
- * @param disrupted whether a drain, a preemption or the move of a volume ended it
+ * @param disrupted whether a drain, a preemption, the move of a volume or {@code moor down} ended it
  */
 public record Exit(
         TaskId taskId,
@@ -67,7 +67,7 @@ public record Exit(
     }
 
     public String sentence() {
-        var how = exit.map(Exit::describe).orElse("terminated in state " + state);
+        var how = disrupted ? "was stopped" : exit.map(Exit::describe).orElse("terminated in state " + state);
         boolean repeats = exit.isPresent() && ExitMessages.onlyStatesExit(message);
         var ending = failedHealthCheck()
                 ? "was k" + text().substring(1)
