@@ -43,8 +43,10 @@ class ShownCausesPagesTest extends DetailPageTest {
     /** Chromium aborts its requests when the host's interfaces change, so containers start and exit before a page opens. */
     @BeforeAll
     static void startUp(@TempDir Path directory) throws Exception {
-        shell("cd '%s'; chmod 755 .; mkdir bin; cp /bin/busybox bin; bin/busybox --install bin; tar c bin | docker import - %s"
-                .formatted(directory, IMAGE));
+        shell("""
+                cd '%s'; mkdir bin etc; cp /bin/busybox bin; bin/busybox --install bin
+                getent passwd "$(id -un)" >etc/passwd
+                tar c bin etc | docker import - %s""".formatted(directory, IMAGE));
         var policy = Files.writeString(
                 directory.resolve("policy.json"),
                 json("{'roles':{'red':{'default_user':'%s'}}}").formatted(System.getProperty("user.name")));
@@ -99,8 +101,9 @@ class ShownCausesPagesTest extends DetailPageTest {
         visit("/batches/report");
         assertThat(region("Failure")).containsText("'dist' does not exist");
         visit("/tasks?tab=history");
+        assertThat(row("crash").first()).isVisible();
         page.getByLabel("Workload ID").fill("EPOR");
-        assertThat(page.locator("tbody tr")).hasCount(1);
+        assertThat(row("crash")).hasCount(0);
         row("report").locator("a").first().click();
 
         assertThat(page.getByTestId("task-record")).containsText("failed, missing output");
@@ -119,7 +122,7 @@ class ShownCausesPagesTest extends DetailPageTest {
         assertThat(row("Service '/web' could not be updated").locator("time")).hasCount(1);
 
         var sandbox = up.sandbox(openTask("service/web"));
-        Files.createSymbolicLink(sandbox.resolve("latest"), Files.createDirectory(sandbox.resolve("runs")));
+        Files.createSymbolicLink(sandbox.resolve("latest"), Files.createDirectory(sandbox.resolve("first")));
         tab("Files").click();
         assertThat(row("latest")).containsText("symbolic link");
         assertThat(row("latest").locator("button")).hasCount(0);
@@ -243,7 +246,7 @@ class ShownCausesPagesTest extends DetailPageTest {
         asOwner(
                 "PUT",
                 WORKLOADS + (kind.equals("job") ? "batch" : kind),
-                json("{'moorage':1,'kind':'%s','id':'%s','role':'red','cpus':0.05,'mem':32,%s}"
+                json("{'moorage':1,'kind':'%s','id':'%s','role':'red','cpus':0.05,'mem':'32MiB',%s}"
                         .formatted(kind, id, fields)));
     }
 

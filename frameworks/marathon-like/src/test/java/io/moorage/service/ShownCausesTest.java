@@ -6,9 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthResult;
 import io.moorage.api.StatusReason;
-import io.moorage.api.StatusSource;
 import io.moorage.api.TaskState;
-import io.moorage.api.TaskStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -111,21 +109,16 @@ class ShownCausesTest extends FormatScenario {
         pass(15);
 
         for (var task : running()) {
-            host.send(new TaskStatus(
+            host.update(
                     task,
                     TaskState.TASK_KILLED,
-                    StatusSource.AGENT,
                     Optional.of(StatusReason.AGENT_DRAINING),
-                    "The cluster was shut down with 'moor down'.",
                     Optional.empty(),
-                    host.now(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of(new ExitStatus.Unknown())));
+                    Optional.of(new ExitStatus.Unknown()));
         }
 
         assertThat(page().has("failure")).isFalse();
-        assertThat(page().toString()).contains("was stopped: The cluster was shut down");
+        assertThat(host.get(KIND + "/web?view=table&table=Exits").toString()).contains("was stopped");
         assertThat(row().get("status").asText()).isEqualTo("starting");
         assertThat(host.get(KIND + "/web").get("state").asText()).isEqualTo("WAITING");
     }
