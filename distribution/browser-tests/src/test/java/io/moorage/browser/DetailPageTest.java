@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import javax.net.ssl.SSLContext;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 
@@ -55,11 +56,11 @@ abstract class DetailPageTest extends PageTest {
     }
 
     static JsonNode asOwner(String method, String path, String body) throws Exception {
-        var request = HttpRequest.newBuilder(URI.create(up.url() + path))
+        var request = HttpRequest.newBuilder(URI.create((tls.isPresent() ? up.address() : up.url()) + path))
                 .header("authorization", "Bearer " + ownerToken())
                 .header("content-type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
-        try (var client = HttpClient.newHttpClient()) {
+        try (var client = HttpClient.newBuilder().sslContext(tls.orElse(SSLContext.getDefault())).build()) {
             var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
             Assertions.assertThat(response.statusCode()).as(response.body()).isLessThan(300);
             return new ObjectMapper().readTree(response.body().isEmpty() ? "{}" : response.body());

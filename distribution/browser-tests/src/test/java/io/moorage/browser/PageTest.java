@@ -17,8 +17,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +38,10 @@ abstract class PageTest {
     static final String MARKUP = "<img src=x onerror='window.struck=1'><script>window.struck=1</script>";
 
     static LocalCluster up;
+
+    /** Trusts the cluster's certificate authority, if it uses TLS. */
+    static Optional<SSLContext> tls = Optional.empty();
+
     private static boolean shared;
     private static Chromium chromium;
     Page page;
@@ -87,6 +93,7 @@ abstract class PageTest {
         var own = shared ? null : up;
         up = null;
         shared = false;
+        tls = Optional.empty();
         if (own != null) {
             own.close();
         }

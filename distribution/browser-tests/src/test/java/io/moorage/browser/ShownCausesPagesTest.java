@@ -8,6 +8,10 @@ import com.microsoft.playwright.Page;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.testing.Fault;
+import io.moorage.testing.LocalCluster;
+import io.moorage.testing.TestCertificate;
+import io.moorage.trust.Authority;
+import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,9 +40,9 @@ class ShownCausesPagesTest extends DetailPageTest {
     private static final String IMAGE = "moorage-test/console:" + ProcessHandle.current().pid();
     private static final String WORKLOADS = "/moorage/v1/workloads/";
     private static final String ROLLED_BACK = "was rolled back automatically";
-    private static final String NO_SECRET = "Secret 'key'";
+    private static final String NO_SECRET = "moor secret set key";
 
-    private String master = up.address();
+    private String master = up.address().replace("https://", "");
 
     /** Chromium aborts its requests when the host's interfaces change, so containers start and exit before a page opens. */
     @BeforeAll
@@ -50,7 +54,13 @@ class ShownCausesPagesTest extends DetailPageTest {
         var policy = Files.writeString(
                 directory.resolve("policy.json"),
                 json("{'roles':{'red':{'default_user':'%s'}}}").formatted(System.getProperty("user.name")));
-        start(List.of("--authenticate", "--masters", "3", "--launch-policy", policy.toString()));
+        startBrowser();
+        up = new LocalCluster("marathon-like", "batch");
+        // The secret turns TLS on. It is where the owner's token expects the key of a single master.
+        var secret = Files.createDirectories(up.data().resolve("master")).resolve("secret");
+        tls = Optional.of(TestCertificate.trusting(
+                List.of(Authority.of(ClusterSecret.create(secret)).certificate())));
+        up.start("--cluster-secret", secret.toString(), "--masters", "3", "--launch-policy", policy.toString());
         run("service", "web", "'command':'echo serving; exec sleep 3600'");
         run("service", "locked", "'command':'sleep 3600','env':{'KEY':{'secret':'key'}}");
         run("job", "report", "'command':'echo no report','outputs':['dist']");
