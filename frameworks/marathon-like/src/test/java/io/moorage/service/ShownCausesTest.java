@@ -102,6 +102,58 @@ class ShownCausesTest extends FormatScenario {
     }
 
     @Test
+    void shouldNotShowTheStopsOfTheClusterAsFailures() {
+        start(image(1));
+        pass(15);
+
+        host.live().stream().map(task -> task.info().agentId()).distinct().toList().forEach(host::drainAgent);
+
+        assertThat(page().has("failure")).isFalse();
+        assertThat(host.get(KIND + "/web?view=table&table=Exits").toString()).contains("was stopped");
+        assertThat(row().get("status").asText()).isNotEqualTo("crashing");
+        assertThat(host.get(KIND + "/web").get("state").asText()).isEqualTo("WAITING");
+    }
+
+    @Test
+    void shouldNotLeadWithAnExitOfTheRestoredVersionOnceItHasRecovered() {
+        failThirdVersion();
+        pass(60);
+        assertThat(page().has("failure")).isTrue();
+
+        host.update(running().getFirst(), TaskState.TASK_FAILED);
+        pass(15);
+
+        assertThat(page().has("failure")).isFalse();
+    }
+
+    @Test
+    void shouldDateACrashLoopFromItsFirstExit() {
+        start(image(1));
+        pass(15);
+        var first = host.now();
+
+        for (int i = 0; i < 3; i++) {
+            host.update(running().getFirst(), TaskState.TASK_FAILED);
+            pass(5);
+        }
+
+        assertThat(row().get("status").asText()).isEqualTo("crashing");
+        assertThat(row().get("sinceMillis").asLong()).isEqualTo(first.toEpochMilli());
+    }
+
+    @Test
+    void shouldScaleWithinTheLimitOfADefinition() {
+        start(image(1));
+
+        for (int count : List.of(50_001, 100_001)) {
+            assertThat(send("PATCH", KIND + "/web", "{'count':%d}".formatted(count), 422)
+                            .toString())
+                    .containsPattern("50,?000")
+                    .doesNotContainPattern("100,?000");
+        }
+    }
+
+    @Test
     void shouldCallAnInstanceUnhealthyOnlyOnceItsFailuresCount() {
         run("'image':'shop:1','port':8080", 201);
         host.offer();
