@@ -107,8 +107,7 @@ class ChangingVerbsTest {
         assertThat(result.output()).isEqualTo("Created /new.\n");
         assertThat(result.errors())
                 .contains("cannot be placed on any agent")
-                .contains(
-                        "It needs 64 cpus.")
+                .contains("It needs 64 cpus.")
                 .contains("moor rm /new");
     }
 
@@ -197,9 +196,7 @@ class ChangingVerbsTest {
 
         // then
         assertThat(scale.output()).contains("Would start 3 more; existing instances keep running.");
-        assertThat(large.output())
-                .contains(
-                        "Would have to wait: It is full.");
+        assertThat(large.output()).contains("Would have to wait: It is full.");
         assertThat(master.requests()).anyMatch(request -> request.matches(".*/explain/fit.*cpus=7.75.*now=true"));
         assertThat(same.output()).contains("No changes.");
     }

@@ -38,11 +38,13 @@ class ShortPathTest {
                         exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
                     }
                 });
-                var pieces = List.of("web", "nope", "a&b", "-o json", "-o", "-m " + master.address(), "-m", "--details");
+                var pieces =
+                        List.of("web", "nope", "a&b", "-o json", "-o", "-m " + master.address(), "-m", "--details");
                 for (int i = 0; i < 25; i++) {
-                    var line = verb + random.ints(random.nextInt(4), 0, pieces.size())
-                            .mapToObj(index -> " " + pieces.get(index))
-                            .collect(Collectors.joining());
+                    var line = verb
+                            + random.ints(random.nextInt(4), 0, pieces.size())
+                                    .mapToObj(index -> " " + pieces.get(index))
+                                    .collect(Collectors.joining());
                     // Such a line would name another master.
                     if (line.matches(".* -m [a-z].*")) {
                         continue;

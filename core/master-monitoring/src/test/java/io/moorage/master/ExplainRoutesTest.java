@@ -67,7 +67,8 @@ class ExplainRoutesTest {
         try (var master = RunningMaster.start(data, Map.of())) {
             // given
             var agent = FakeAgent.registered(master.port(), "host1", Resources.of(8, 1024, 0));
-            Await.eventually("it fits", () -> !master.json(ROOT + "/fit?cpus=8&mem=1024").containsKey("cause"));
+            Await.eventually(
+                    "it fits", () -> !master.json(ROOT + "/fit?cpus=8&mem=1024").containsKey("cause"));
 
             // when, then
             assertThat(master.json(ROOT + "/fit?cpus=9").getString("cause"))

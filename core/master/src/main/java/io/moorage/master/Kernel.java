@@ -1,6 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.trust.NativeHandshakes;
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.endpoints.ProcessLog;
@@ -56,6 +55,7 @@ import io.moorage.master.settings.Settings;
 import io.moorage.master.settings.SettingsFeature;
 import io.moorage.master.status.Readiness;
 import io.moorage.protocol.Operation;
+import io.moorage.trust.NativeHandshakes;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;

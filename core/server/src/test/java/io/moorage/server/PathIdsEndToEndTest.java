@@ -20,7 +20,9 @@ class PathIdsEndToEndTest {
         try (var cluster = new LocalCluster("batch", "chronos-like", "engines").start()) {
             run(cluster, "kind: job, id: shop/sweep, array: 2, outputs: out, command: 'echo $MOORAGE_JOB | tee out'");
             run(cluster, "kind: job, id: shop/nightly, schedule: '@yearly', command: 'echo $MOORAGE_JOB'");
-            run(cluster, "kind: engine, id: shop/toy, template: {components: {head: {command: 'echo $CLUSTER_ID; sleep 600'}}}");
+            run(
+                    cluster,
+                    "kind: engine, id: shop/toy, template: {components: {head: {command: 'echo $CLUSTER_ID; sleep 600'}}}");
             moor(cluster, "jobs", "shop/nightly", "--now");
             cluster.await(
                     "the run has succeeded",

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * host's file is read at the first handshake and again when it changes. The JDK checks host names around this class.
  */
 public final class HostCertificates implements X509TrustManager {
-    
 
     /** Debian, Alpine and Arch; Red Hat, old and new; SUSE; macOS. */
     private static final List<String> BUNDLES = List.of(

@@ -1,6 +1,5 @@
 package io.moorage.trust;
 
-import java.net.URI;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +9,7 @@ import java.net.ProtocolException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;
 import java.util.HashMap;
@@ -134,7 +134,9 @@ final class SocketGet extends HttpURLConnection {
             if (colon < 0 || ++count > HEADERS_MAX) {
                 throw new ProtocolException("The response has invalid headers");
             }
-            headers.put(line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
+            headers.put(
+                    line.substring(0, colon).toLowerCase(Locale.ROOT),
+                    line.substring(colon + 1).strip());
         }
         responseCode = (int) HttpBody.number(status[1], 10);
         return new HttpBody(over.in(), responseCode, headers, complete -> {

@@ -1,6 +1,5 @@
 package io.moorage.trust;
 
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -10,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +28,13 @@ class SocketGetTest {
             try (exchange) {
                 clientPorts.add(exchange.getRemoteAddress().getPort());
                 var path = exchange.getRequestURI().getPath();
-                var body = (exchange.getRequestURI().getQuery() + exchange.getRequestHeaders().getFirst("X-Name"))
+                var body = (exchange.getRequestURI().getQuery()
+                                + exchange.getRequestHeaders().getFirst("X-Name"))
                         .repeat(path.equals("/long") ? 100_000 : 1)
                         .getBytes(StandardCharsets.UTF_8);
                 exchange.getResponseHeaders().set("X-Moor-Size", "7");
-                exchange.sendResponseHeaders(path.equals("/missing") ? 404 : 200, path.equals("/long") ? 0 : body.length);
+                exchange.sendResponseHeaders(
+                        path.equals("/missing") ? 404 : 200, path.equals("/long") ? 0 : body.length);
                 exchange.getResponseBody().write(body);
             }
         });
@@ -88,13 +90,15 @@ class SocketGetTest {
     }
 
     private static String read(String wire, Map<String, String> headers) throws IOException {
-        try (var body = new HttpBody(new ByteArrayInputStream(wire.getBytes(StandardCharsets.UTF_8)), 200, headers, any -> {})) {
+        try (var body = new HttpBody(
+                new ByteArrayInputStream(wire.getBytes(StandardCharsets.UTF_8)), 200, headers, any -> {})) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
     private SocketGet get(String path) {
-        var get = new SocketGet(URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path), null);
+        var get = new SocketGet(
+                URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path), null);
         get.setRequestProperty("X-Name", "x");
         return get;
     }

@@ -25,8 +25,8 @@ class MessagesTest {
             "(?<![\\w/{.-]|\\\\\")([Aa]pps?|cmd|healthChecks|upgradeStrategy|maxInstances|HAPROXY_\\w+|[MG]B)(?![\\w/=:\\\\-])");
 
     /** They read, write or import the older syntax, serve its routes, or mean another kind of app. */
-    private static final Pattern OLDER_SYNTAX = Pattern.compile(
-            ".*/(cli-migration|importers|service-model|master-mesos|mesos-driver|simulation|testing)/.*"
+    private static final Pattern OLDER_SYNTAX =
+            Pattern.compile(".*/(cli-migration|importers|service-model|master-mesos|mesos-driver|simulation|testing)/.*"
                     + "|.*/service/.*/(Commands|GroupCommands|DefinitionRules|SingleInstanceRules|AppRoutes|HistoryRoutes|TaskRoutes"
                     + "|MarathonCall|ServiceMetrics|Discovery|Autoscaler|JointChange)\\.java"
                     + "|.*/(UserClaims|Credentials)\\.java");
@@ -60,13 +60,16 @@ class MessagesTest {
     @Test
     void shouldUseMarathonsWordsOnlyForItsSyntax() throws IOException {
         assertThat(messages())
-                .filteredOn(message -> !OLDER_SYNTAX.matcher(message.file().toString()).matches())
+                .filteredOn(message ->
+                        !OLDER_SYNTAX.matcher(message.file().toString()).matches())
                 .filteredOn(message -> MARATHON_WORD.matcher(message.text()).find())
                 .isEmpty();
     }
 
     private static boolean hasFlag(String help, String flag) {
-        return Pattern.compile("--(no-|\\[no-])?" + flag + "(?![a-z-])").matcher(help).find();
+        return Pattern.compile("--(no-|\\[no-])?" + flag + "(?![a-z-])")
+                .matcher(help)
+                .find();
     }
 
     /** Returns the help of each command, with that of its subcommands. */
@@ -99,7 +102,8 @@ class MessagesTest {
         try (var files = Files.walk(sources)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
                 Files.readAllLines(file).stream()
-                        .filter(line -> line.contains("\"") && !line.stripLeading().matches("(/?\\*|//).*"))
+                        .filter(line ->
+                                line.contains("\"") && !line.stripLeading().matches("(/?\\*|//).*"))
                         .flatMap(line -> TEXT.matcher(line).results())
                         .filter(text -> text.group().contains(" "))
                         .forEach(text -> messages.add(new Message(file, text.group())));

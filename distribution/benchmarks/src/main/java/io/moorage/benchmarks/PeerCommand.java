@@ -95,7 +95,8 @@ final class PeerCommand implements Callable<Integer> {
         rejectOptions("--nodes", "--workloads", "--sizes");
         var measured = moor.orElseGet(PeerCommand::launcher).toAbsolutePath();
         if (!Files.isRegularFile(measured)) {
-            throw invalid("'%s' is not a file. Name the 'moor' of an unpacked release with --moor.".formatted(measured));
+            throw invalid(
+                    "'%s' is not a file. Name the 'moor' of an unpacked release with --moor.".formatted(measured));
         }
         boolean cached = moor.isEmpty()
                 && System.getProperty("moorage.up.flags", "").lines().anyMatch(StartCache::maps);

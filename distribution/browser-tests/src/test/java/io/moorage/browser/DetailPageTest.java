@@ -60,7 +60,9 @@ abstract class DetailPageTest extends PageTest {
                 .header("authorization", "Bearer " + ownerToken())
                 .header("content-type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
-        try (var client = HttpClient.newBuilder().sslContext(tls.orElse(SSLContext.getDefault())).build()) {
+        try (var client = HttpClient.newBuilder()
+                .sslContext(tls.orElse(SSLContext.getDefault()))
+                .build()) {
             var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
             Assertions.assertThat(response.statusCode()).as(response.body()).isLessThan(300);
             return new ObjectMapper().readTree(response.body().isEmpty() ? "{}" : response.body());

@@ -37,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("docker")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ShownCausesPagesTest extends DetailPageTest {
-    private static final String IMAGE = "moorage-test/console:" + ProcessHandle.current().pid();
+    private static final String IMAGE =
+            "moorage-test/console:" + ProcessHandle.current().pid();
     private static final String WORKLOADS = "/moorage/v1/workloads/";
     private static final String ROLLED_BACK = "was rolled back automatically";
     private static final String NO_SECRET = "moor secret set key";
@@ -66,9 +67,13 @@ class ShownCausesPagesTest extends DetailPageTest {
         run("job", "report", "'command':'echo no report','outputs':['dist']");
         run("job", "crash", "'image':'%s','command':'echo loading; echo bad input >&2; exit 7'".formatted(IMAGE));
         run("job", "train", "'image':'%s','command':'echo epoch 1; exec sleep 3600'".formatted(IMAGE));
-        await("service/web?view=versions", web -> web.at("/versions/0/outcome").asText().equals("healthy"));
+        await(
+                "service/web?view=versions",
+                web -> web.at("/versions/0/outcome").asText().equals("healthy"));
         run("service", "web", "'command':'echo broken >&2; exit 3'");
-        await("service/web?view=versions", web -> web.at("/versions/0/author").asText().equals("automatic rollback"));
+        await(
+                "service/web?view=versions",
+                web -> web.at("/versions/0/author").asText().equals("automatic rollback"));
         await("batch/crash", job -> job.path("state").asText().equals("FAILED"));
         awaitRunning("batch/train");
     }
@@ -163,8 +168,10 @@ class ShownCausesPagesTest extends DetailPageTest {
                 .orElseThrow()
                 .path("address")
                 .asText();
-        int index = masters.read().stream().map(MasterAddress::authority).toList().indexOf(master);
-        var pid = Files.readString(masters.directory(index).resolve("master.pid")).strip();
+        int index =
+                masters.read().stream().map(MasterAddress::authority).toList().indexOf(master);
+        var pid =
+                Files.readString(masters.directory(index).resolve("master.pid")).strip();
         signInAsTeam();
         assertRollbackIsStated();
         visit("/services/%2Flocked");
@@ -197,7 +204,9 @@ class ShownCausesPagesTest extends DetailPageTest {
         var stopped = runningTask(awaitRunning("batch/train"));
         up.run("down", "--data", up.data().toString());
         up.startAgain();
-        await("batch/train", job -> runningTask(job).isPresent() && !runningTask(job).equals(stopped));
+        await(
+                "batch/train",
+                job -> runningTask(job).isPresent() && !runningTask(job).equals(stopped));
         signInAsTeam();
 
         visit("/services/%2Flocked?tab=exits");
@@ -261,11 +270,14 @@ class ShownCausesPagesTest extends DetailPageTest {
     }
 
     private static JsonNode await(String path, Predicate<JsonNode> condition) {
-        return up.awaitPresent(path, () -> Optional.of(asOwner("GET", WORKLOADS + path, "")).filter(condition));
+        return up.awaitPresent(
+                path, () -> Optional.of(asOwner("GET", WORKLOADS + path, "")).filter(condition));
     }
 
     private static void shell(String script) throws IOException, InterruptedException {
-        var process = new ProcessBuilder("sh", "-ec", script).redirectErrorStream(true).start();
+        var process = new ProcessBuilder("sh", "-ec", script)
+                .redirectErrorStream(true)
+                .start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
     }

@@ -1,8 +1,8 @@
 package io.moorage.compatibility;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.moorage.compatibility.ProcessCluster.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.testing.ReleaseBuild;
 import java.nio.file.Files;

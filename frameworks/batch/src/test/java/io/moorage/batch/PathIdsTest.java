@@ -33,9 +33,7 @@ class PathIdsTest {
 
         assertThat(first.variable("MOORAGE_JOB")).isEqualTo("a/b");
         assertThat(host.get("").has("unreadableRecords")).isFalse();
-        assertThat(ids)
-                .map(id -> host.get("/" + id).path("succeeded").asInt())
-                .containsExactly(0, 1, 0, 0, 0, 0);
+        assertThat(ids).map(id -> host.get("/" + id).path("succeeded").asInt()).containsExactly(0, 1, 0, 0, 0, 0);
         host.runAll();
         assertThat(host.tasks()).hasSize(2 * ids.size());
         assertThat(host.request("DELETE", "/a", "").status()).isEqualTo(200);

@@ -88,6 +88,8 @@ class PathIdsTest extends CronScenario {
 
     private Response put(String id, String schedule) {
         return host.request(
-                "PUT", KIND, "{'moorage':1,'kind':'job','id':'%s','command':'x','schedule':%s}".formatted(id, schedule));
+                "PUT",
+                KIND,
+                "{'moorage':1,'kind':'job','id':'%s','command':'x','schedule':%s}".formatted(id, schedule));
     }
 }

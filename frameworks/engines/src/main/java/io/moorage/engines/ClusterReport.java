@@ -35,7 +35,9 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         if (clusters.spec(cluster).revocable()) {
             report.revocable(clusters.evictions().total(cluster));
         }
-        clusters.volumes().withPrefix(Cluster.keyPrefix(cluster.id())).forEach(volume -> report.volumeOn(volume.agentId()));
+        clusters.volumes()
+                .withPrefix(Cluster.keyPrefix(cluster.id()))
+                .forEach(volume -> report.volumeOn(volume.agentId()));
         if (cluster.phase() != Cluster.Phase.ACTIVE) {
             return instances.isEmpty()
                     ? report.state(State.SUCCEEDED)

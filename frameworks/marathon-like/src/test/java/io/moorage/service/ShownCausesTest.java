@@ -106,7 +106,11 @@ class ShownCausesTest extends FormatScenario {
         start(image(1));
         pass(15);
 
-        host.live().stream().map(task -> task.info().agentId()).distinct().toList().forEach(host::drainAgent);
+        host.live().stream()
+                .map(task -> task.info().agentId())
+                .distinct()
+                .toList()
+                .forEach(host::drainAgent);
 
         assertThat(page().has("failure")).isFalse();
         assertThat(host.get(KIND + "/web?view=table&table=Exits").toString()).contains("was stopped");

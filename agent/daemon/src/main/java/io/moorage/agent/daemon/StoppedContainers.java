@@ -17,7 +17,8 @@ public record StoppedContainers(Path agentData) {
         try {
             Files.write(Files.createDirectories(directory()).resolve(id.value()), new byte[0]);
         } catch (IOException e) {
-            LOG.warn("Cannot record the stop of container '{}': {}. It will count as failed.", id.value(), e.toString());
+            LOG.warn(
+                    "Cannot record the stop of container '{}': {}. It will count as failed.", id.value(), e.toString());
         }
     }
 

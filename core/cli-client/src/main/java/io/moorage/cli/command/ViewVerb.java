@@ -37,7 +37,9 @@ public abstract class ViewVerb extends AskingVerb {
         invocation().out().flush();
         if (view.has("failure")) {
             throw new FailedException(
-                    answer.unavailable() ? ExitCode.UNREACHABLE : answer.status() == 400 ? ExitCode.USAGE : ExitCode.REFUSED,
+                    answer.unavailable()
+                            ? ExitCode.UNREACHABLE
+                            : answer.status() == 400 ? ExitCode.USAGE : ExitCode.REFUSED,
                     view.at("/failure/what").asText(),
                     view.at("/failure/why").asText(),
                     view.at("/failure/remedy").asText());

@@ -174,7 +174,8 @@ public final class LogsVerb extends AskingVerb {
         }
         Json.texts(view.path("warnings")).forEach(this::warn);
         boolean ofParts = view.path("logs").path("ofParts").asBoolean();
-        printInOrder(sandboxes, new LogPrinter(this, terminal, sandboxes.size() > 1 || ofParts, false, timestamps), ofParts);
+        printInOrder(
+                sandboxes, new LogPrinter(this, terminal, sandboxes.size() > 1 || ofParts, false, timestamps), ofParts);
         return true;
     }
 

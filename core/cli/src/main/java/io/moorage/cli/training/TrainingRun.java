@@ -28,8 +28,7 @@ public final class TrainingRun {
             "batch run -- true",
             "batch run --workdir DIR -- true");
 
-    private static final List<String> SHORT_COMMANDS =
-            List.of("ps", "describe web", "explain web -o json", "logs web");
+    private static final List<String> SHORT_COMMANDS = List.of("ps", "describe web", "explain web -o json", "logs web");
 
     private TrainingRun() {}
 
@@ -69,9 +68,12 @@ public final class TrainingRun {
             var address = MasterAddress.parse(url, "the training run");
             new CurrentMaster(address, invocation.home()).write(invocation);
             Credential.save(new MasterClient(address, "the training run"), "training", invocation);
-            for (var command :
-                    Stream.concat((shortPath ? SHORT_COMMANDS : COMMANDS).stream(), Stream.of("ps -m " + url)).toList()) {
-                var words = Stream.of(command.split(" ")).map(word -> paths.getOrDefault(word, word)).toArray(String[]::new);
+            for (var command : Stream.concat(
+                            (shortPath ? SHORT_COMMANDS : COMMANDS).stream(), Stream.of("ps -m " + url))
+                    .toList()) {
+                var words = Stream.of(command.split(" "))
+                        .map(word -> paths.getOrDefault(word, word))
+                        .toArray(String[]::new);
                 if ((shortPath ? ShortPath.run(invocation, words) : Moor.run(invocation, words)) != 0) {
                     failed.add(command);
                 }

@@ -52,8 +52,8 @@ public record BuildContext(LocalBundle bundle, String dockerfile) {
         }
         var specific = dockerfile.resolveSibling(dockerfile.getFileName() + IGNORE_FILE);
         boolean hasSpecific = Files.exists(specific);
-        var rules = rules(hasSpecific ? specific : directory.resolve(IGNORE_FILE))
-                .after(defaults(dockerfile, omitted));
+        var rules =
+                rules(hasSpecific ? specific : directory.resolve(IGNORE_FILE)).after(defaults(dockerfile, omitted));
         var entries = new ArrayList<LocalEntry>();
         for (var entry :
                 DirectoryScan.of(directory, rules, Instant.now(), warnings).reversed()) {

@@ -27,7 +27,6 @@ import picocli.CommandLine.Option;
 
 @Command(name = "ps", description = "List services, cron jobs, batch jobs and the workloads of plugins, or past tasks.")
 public final class PsVerb extends ViewVerb {
-    
 
     @Option(
             names = {"-t", "--tasks"},
@@ -73,7 +72,8 @@ public final class PsVerb extends ViewVerb {
             tasks(master());
             return ExitCode.OK;
         }
-        var request = ApiRequest.of(ViewApi.VIEW_WORKLOADS).query("id", history.id()).query("kind", kind);
+        var request =
+                ApiRequest.of(ViewApi.VIEW_WORKLOADS).query("id", history.id()).query("kind", kind);
         return show(request, "Cannot list the workloads.");
     }
 

@@ -19,7 +19,8 @@ class TrainingRunTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void shouldCompleteEveryCommandAgainstTheStandInWithAndWithoutTls(boolean shortPath, @TempDir Path home) throws Exception {
+    void shouldCompleteEveryCommandAgainstTheStandInWithAndWithoutTls(boolean shortPath, @TempDir Path home)
+            throws Exception {
         // given
         var errors = new ByteArrayOutputStream();
         var invocation = new Invocation(

@@ -154,7 +154,8 @@ class DirectoryRunTest {
 
     @Test
     void shouldSendTheSameCodeWhicheverFileOfVariablesIsNamedOrEdited() throws IOException {
-        master.answer("GET /moorage/v1/bundle-limits", 200, "{'bundleBytes': 9999, 'quotaBytes': 9999, 'defaultRole': '*'}");
+        master.answer(
+                "GET /moorage/v1/bundle-limits", 200, "{'bundleBytes': 9999, 'quotaBytes': 9999, 'defaultRole': '*'}");
         master.write("shop/a.yaml", "{moorage: 1, kind: service, id: a, workdir: ., command: '${var.A} ${var.B:-b}'}");
         master.write("shop/vars/settings.yaml", "A: 1\nown: 1\n");
         var prod = master.write("shop/vars/prod.yaml", "A: 1\n");

@@ -118,7 +118,10 @@ class NativeRunTest {
         master.answer(
                 "PUT batch", 200, "{'changed': true, 'after': {'steps': {'big': {'cpus': 0.1, 'mem': '9000GiB'}}}}");
 
-        master.answer("GET /moorage/v1/explain/fit?role=*&cpus=0.1&mem=9216000.0", 200, "{'cause': 'One instance needs more.'}");
+        master.answer(
+                "GET /moorage/v1/explain/fit?role=*&cpus=0.1&mem=9216000.0",
+                200,
+                "{'cause': 'One instance needs more.'}");
 
         var result = master.moor("run", master.write("a.yaml", "{moorage: 1, kind: workflow, id: w}"), "--dry-run");
 

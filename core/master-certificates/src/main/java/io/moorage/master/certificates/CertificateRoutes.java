@@ -282,8 +282,7 @@ public final class CertificateRoutes implements Feature, ValueCheck {
     }
 
     private static String rejection(Use use, String cause) {
-        return "%s '%s' names it as its certificate, so it was not changed."
-                .formatted(unusable(use, cause), use.app());
+        return "%s '%s' names it as its certificate, so it was not changed.".formatted(unusable(use, cause), use.app());
     }
 
     static void fail(Call<?, ?> call, Throwable error) {

@@ -76,8 +76,8 @@ final class TurnNotices {
     /** Returns a sentence such as "Filter set: framework 'marathon', agent 'host1', role '*'." */
     private static Notice summary(Change change, ChangeText words) {
         var type = change.getClass().getSimpleName();
-        var title = type.charAt(0)
-                + type.substring(1).replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT);
+        var title =
+                type.charAt(0) + type.substring(1).replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT);
         var details = Stream.concat(
                         Stream.of(change.getClass().getRecordComponents())
                                 .flatMap(component -> details(value(change, component), words)),

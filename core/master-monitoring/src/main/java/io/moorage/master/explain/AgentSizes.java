@@ -29,7 +29,8 @@ record AgentSizes(List<Size> agents, Resources shared, String has) {
             var live = state.live().agent(agent);
             unknown |= !agent.gone() && live.isEmpty();
             live.filter(any -> !agent.gone())
-                    .map(known -> claim.usable(now ? known.unused() : known.info().resources()))
+                    .map(known ->
+                            claim.usable(now ? known.unused() : known.info().resources()))
                     .ifPresent(usable -> sizes.add(new Size(agent.hostname(), usable.flattened())));
         }
         return unknown && !now
@@ -62,7 +63,11 @@ record AgentSizes(List<Size> agents, Resources shared, String has) {
             }
             if (reasons.size() < NAMED_MAX) {
                 reasons.add("needs %s, agent %s %s %s"
-                        .formatted(words(missing.get(), wanted), agent.hostname(), has, words(missing.get(), agent.usable())));
+                        .formatted(
+                                words(missing.get(), wanted),
+                                agent.hostname(),
+                                has,
+                                words(missing.get(), agent.usable())));
             }
         }
         int more = agents.size() - NAMED_MAX;

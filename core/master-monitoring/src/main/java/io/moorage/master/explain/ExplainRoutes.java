@@ -1,7 +1,5 @@
 package io.moorage.master.explain;
 
-import io.moorage.workload.offer.RoleClaim;
-import io.moorage.master.server.Call;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -16,10 +14,12 @@ import io.moorage.engine.explain.Question.Subject.OfFramework;
 import io.moorage.engine.explain.Question.Subject.OfRole;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Answers;
+import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.ExplainApi;
+import io.moorage.workload.offer.RoleClaim;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
 import java.util.List;
@@ -47,7 +47,8 @@ public record ExplainRoutes(MasterContext master) implements Feature {
                 call.query("role").map(Role::new), call.context().queryParam("accepts"));
         // What other teams use is not for the caller to see.
         var state = now ? call.state() : call.published().state();
-        return new ExplainApi.TaskFit(AgentSizes.of(state, claim, now).flatMap(sizes -> sizes.shortfall(wanted(call.context()))));
+        return new ExplainApi.TaskFit(
+                AgentSizes.of(state, claim, now).flatMap(sizes -> sizes.shortfall(wanted(call.context()))));
     }
 
     private void framework(RoutingContext context) {

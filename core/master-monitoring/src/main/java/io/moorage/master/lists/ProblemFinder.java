@@ -64,7 +64,8 @@ final class ProblemFinder {
                             "%d of %d masters respond, and the cluster needs %d."
                                     .formatted(responding, masters.size(), quorum),
                             master.silentMillis()
-                                    .map(millis -> Instant.now().minusMillis(millis).truncatedTo(ChronoUnit.SECONDS)))
+                                    .map(millis ->
+                                            Instant.now().minusMillis(millis).truncatedTo(ChronoUnit.SECONDS)))
                     .alertedAs(Problem.CONNECTION));
         }
         return this;

@@ -23,7 +23,8 @@ class AgentSizesTest {
     void shouldNeedOneAgentThatHasEverything() {
         assertThat(sizes.shortfall(Resources.of(8, 1024, 0).plus(LICENSES))).isEmpty();
         assertThat(sizes.shortfall(Resources.of(4, 1500, 0)).orElseThrow())
-                .matches("One instance needs .* of memory, agent harbour has .*; it needs 4 cpus, agent quay has 2 cpus.");
+                .matches(
+                        "One instance needs .* of memory, agent harbour has .*; it needs 4 cpus, agent quay has 2 cpus.");
     }
 
     @Test

@@ -69,12 +69,14 @@ record DefinitionComparison(Comparison request, FieldDiff diff) {
                             own.map(ChangedFiles::files));
                 })
                 .toList();
-        var summary = FieldDiff.summary(request.changed().orElseGet(diff::fields), field -> diff.entries().stream()
-                .filter(entry -> entry.field().equals(field))
-                .flatMap(entry -> Optional.ofNullable(files.get(entry.path())).stream())
-                .map(ChangedFiles::summary)
-                .reduce((one, other) -> one + ", " + other)
-                .orElse(field));
+        var summary = FieldDiff.summary(
+                request.changed().orElseGet(diff::fields),
+                field -> diff.entries().stream()
+                        .filter(entry -> entry.field().equals(field))
+                        .flatMap(entry -> Optional.ofNullable(files.get(entry.path())).stream())
+                        .map(ChangedFiles::summary)
+                        .reduce((one, other) -> one + ", " + other)
+                        .orElse(field));
         var lines = DiffText.of(
                 diff, entry -> Optional.ofNullable(files.get(entry.path())).map(ChangedFiles::lines));
         return new Differences(summary, lines, changes, diff.omitted());

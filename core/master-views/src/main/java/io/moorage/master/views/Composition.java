@@ -65,7 +65,10 @@ final class Composition extends Verb {
             };
         }
         out.flush();
-        return new Result(status, new ViewApi.View(bytes.toString(StandardCharsets.UTF_8), composition.warnings, failure, composition.logs));
+        return new Result(
+                status,
+                new ViewApi.View(
+                        bytes.toString(StandardCharsets.UTF_8), composition.warnings, failure, composition.logs));
     }
 
     @Override

@@ -46,7 +46,8 @@ record TaskDescription(Verb verb) {
         var json = task.json();
         new PastTasks(found.master())
                 .with("task", task.id()).with("running", true).latest(FrameworkTask.PAST_MAX).stream()
-                        .filter(run -> run.id().equals(task.id()) && run.frameworkId().equals(task.frameworkId()))
+                        .filter(run ->
+                                run.id().equals(task.id()) && run.frameworkId().equals(task.frameworkId()))
                         .findFirst()
                         .ifPresent(run -> {
                             json.set("history", RecordWriter.write(run));

@@ -90,7 +90,7 @@ public final class ViewsModule implements MasterModule, Feature {
 
     private MasterAddress ownAddress() {
         return new MasterAddress(
- kernel.config().http().localHost(),
+                kernel.config().http().localHost(),
                 kernel.port(),
                 kernel.resources().trust().isPresent());
     }

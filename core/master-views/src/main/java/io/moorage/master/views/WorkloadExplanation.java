@@ -62,7 +62,8 @@ record WorkloadExplanation(Verb verb, PlacementPrinter printer, WorkloadReport r
         return Json.elements(report.json().path("waiting")).stream()
                 .map(work -> new WaitingWork(
                         client.plugin(),
-                        ((ObjectNode) work).put("frameworkId", work.path("frameworkId").asText(client.frameworkId()))))
+                        ((ObjectNode) work)
+                                .put("frameworkId", work.path("frameworkId").asText(client.frameworkId()))))
                 .toList();
     }
 }

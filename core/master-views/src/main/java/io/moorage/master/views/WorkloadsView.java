@@ -28,8 +28,7 @@ record WorkloadsView(Verb verb, MasterClient master) {
         for (var served : KindClient.all(master, failures::add)) {
             try {
                 ownOutput(served)
-                        .ifPresentOrElse(
-                                own -> outputs.addAll(listingsIn(own)), () -> reports.addAll(served.list()));
+                        .ifPresentOrElse(own -> outputs.addAll(listingsIn(own)), () -> reports.addAll(served.list()));
             } catch (FailedException failed) {
                 failures.add(failed);
             }
@@ -87,7 +86,9 @@ record WorkloadsView(Verb verb, MasterClient master) {
                 .collect(Collectors.groupingBy(WorkloadReport::kind, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .forEach(ofKind -> listings.add(new Listing(
-                        "workloads", ofKind.stream().map(WorkloadReport::json).toList(), WorkloadReport.columns(ofKind, verb.now()))));
+                        "workloads",
+                        ofKind.stream().map(WorkloadReport::json).toList(),
+                        WorkloadReport.columns(ofKind, verb.now()))));
         listings.add(listing(
                 workloads.stream().filter(one -> !one.json().has("columns")).toList()));
         return listings;

@@ -46,7 +46,8 @@ class CallerRelayTest {
     @Test
     void shouldNeverLendTheOwnersRightsToAnotherCaller() {
         try (var share = budget.new Share()) {
-            client(Optional.of("Basic YTpi"), false, share, Duration.ofMinutes(1)).get("/large");
+            client(Optional.of("Basic YTpi"), false, share, Duration.ofMinutes(1))
+                    .get("/large");
             client(Optional.empty(), true, share, Duration.ofMinutes(1)).get("/large");
         }
 
@@ -59,7 +60,8 @@ class CallerRelayTest {
 
     @Test
     void shouldChangeNothing() {
-        assertThatIllegalStateException().isThrownBy(() -> owner(budget.new Share()).delete("/large"));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> owner(budget.new Share()).delete("/large"));
         assertThat(received).isEmpty();
     }
 
@@ -85,7 +87,8 @@ class CallerRelayTest {
     @Test
     void shouldSendNothingAfterTheDeadline() {
         assertThatExceptionOfType(HttpException.class)
-                .isThrownBy(() -> client(Optional.empty(), true, budget.new Share(), Duration.ZERO).get("/large"))
+                .isThrownBy(() -> client(Optional.empty(), true, budget.new Share(), Duration.ZERO)
+                        .get("/large"))
                 .withMessageContaining("in time");
         assertThat(received).isEmpty();
     }

@@ -41,7 +41,8 @@ class CompositionTest {
     })
     void shouldNameWhatIsWrongWithARequest(String view, int status, String why) throws IOException {
         try (var master = FakeViews.master()) {
-            var answer = new MasterClient(MasterAddress.parse(master.address(), "test"), "test").get("/moorage/v1/views/" + view);
+            var answer = new MasterClient(MasterAddress.parse(master.address(), "test"), "test")
+                    .get("/moorage/v1/views/" + view);
 
             assertThat(answer.status()).isEqualTo(status);
             assertThat(answer.json().at("/failure/why").asText()).contains(why);

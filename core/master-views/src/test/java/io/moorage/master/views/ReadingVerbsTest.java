@@ -225,8 +225,7 @@ class ReadingVerbsTest {
         // then
         assertThat(result.output())
                 .contains("Agent 'harbour' has 8.0 cpus free, 64.0 are needed.")
-                .contains(
-                        "Cannot be placed in the current cluster: It needs 64 cpus.");
+                .contains("Cannot be placed in the current cluster: It needs 64 cpus.");
         assertThat(json.path("work").path("waiting").asInt()).isEqualTo(1);
         assertThat(json.path("neverFits").asText()).contains("64 cpus");
     }

@@ -227,8 +227,16 @@ public final class Gate {
                         "The rules require an administrator, who may view everything and manage all plugins and tokens."
                                 + advice);
             // No default, so that a new permission does not compile until it is checked.
-            case PUBLIC, OWN_CREDENTIAL, RENEWING_CREDENTIAL, MASTER, READ, COMPUTE, WRITE, OWN_TOKEN, METRICS, PLUGIN ->
-                Optional.empty();
+            case PUBLIC,
+                    OWN_CREDENTIAL,
+                    RENEWING_CREDENTIAL,
+                    MASTER,
+                    READ,
+                    COMPUTE,
+                    WRITE,
+                    OWN_TOKEN,
+                    METRICS,
+                    PLUGIN -> Optional.empty();
             case MESOS_READ, MESOS_WRITE, MESOS_FRAMEWORK, MESOS_READ_ENDPOINT, MESOS_WRITE_ENDPOINT, MESOS_LOGS ->
                 Optional.empty();
         };

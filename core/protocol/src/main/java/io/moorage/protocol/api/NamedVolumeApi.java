@@ -150,7 +150,8 @@ public final class NamedVolumeApi {
             @Field("Whether a task or a definition mounts it, so that it cannot be destroyed.")
             boolean mounted,
 
-            @Field("Which of snapshot, move, recover, destroy, restore and delete the caller may request. A move needs another agent.")
+            @Field(
+                    "Which of snapshot, move, recover, destroy, restore and delete the caller may request. A move needs another agent.")
             List<String> allowed) {}
 
     public record VolumeMove(String agentId, String hostname, Instant startedAt, boolean lastPass, long sentBytes) {}

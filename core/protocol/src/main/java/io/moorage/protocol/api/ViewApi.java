@@ -36,7 +36,9 @@ public final class ViewApi {
             Parameter.flag("details", "Adds every rejected offer, rule and recent decision."));
 
     public static final Operation<Empty, View> VIEW_LOGS = view(
-            "logs", "Select the logs that `moor logs` prints", Parameter.text("id", "A workload or task.").required());
+            "logs",
+            "Select the logs that `moor logs` prints",
+            Parameter.text("id", "A workload or task.").required());
 
     public record View(
             @Field("The wording of the format `text` may change in any release.")
@@ -51,13 +53,17 @@ public final class ViewApi {
 
     public record LogSources(
             List<LogSource> tasks,
-            @Field("Whether they are those of a workload's parts.") boolean ofParts) {}
+
+            @Field("Whether they are those of a workload's parts.")
+            boolean ofParts) {}
 
     public record LogSource(
             String frameworkId,
             String taskId,
             Optional<String> agentId,
-            @Field("What precedes `stdout` and `stderr` in the paths.") String filePrefix) {}
+
+            @Field("What precedes `stdout` and `stderr` in the paths.")
+            String filePrefix) {}
 
     public record ViewFailure(String what, String why, String remedy) {}
 

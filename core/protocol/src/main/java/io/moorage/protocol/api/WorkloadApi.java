@@ -30,8 +30,10 @@ public final class WorkloadApi {
     public record Comparison(
             JsonNode before,
             JsonNode after,
+
             @Field("Whether the fields that `after` omits keep their values.")
             Optional<Boolean> partial,
+
             @Field("The list from `view=diff`, which also names the fields whose values the caller may not see.")
             Optional<List<String>> changed)
             implements Confidential {
@@ -45,6 +47,7 @@ public final class WorkloadApi {
     public record Differences(
             @Field("The first fields and files, for a list of versions.")
             String summary,
+
             @Field("The first 5,000 lines of the text.") List<String> lines,
             @Field("The first 1,000.") List<FieldChange> changes,
             int omitted) {}
@@ -54,6 +57,7 @@ public final class WorkloadApi {
             @Field(schema = "FieldValue") Optional<JsonNode> before,
             @Field(schema = "FieldValue") Optional<JsonNode> after,
             Optional<Integer> filesTotal,
+
             @Field("Those of an uploaded directory, if the caller may submit work in its role.")
             Optional<List<BundleApi.ChangedFile>> files) {}
 

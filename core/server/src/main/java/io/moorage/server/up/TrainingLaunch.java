@@ -49,7 +49,8 @@ final class TrainingLaunch {
         if (master.put("/moorage/v1/workloads/service", service).ok()) {
             await(() -> master.get(APP).json().at("/app/tasksRunning").asInt() > 0);
             master.get("/v2/tasks");
-            for (var view : List.of(ViewApi.VIEW_WORKLOADS, ViewApi.VIEW_DESCRIPTION, ViewApi.VIEW_EXPLANATION, ViewApi.VIEW_LOGS)) {
+            for (var view : List.of(
+                    ViewApi.VIEW_WORKLOADS, ViewApi.VIEW_DESCRIPTION, ViewApi.VIEW_EXPLANATION, ViewApi.VIEW_LOGS)) {
                 master.get(view.url() + (view.equals(ViewApi.VIEW_WORKLOADS) ? "" : "?id=training"));
             }
             master.delete(APP + "?force=true");

@@ -91,7 +91,8 @@ final class LineDiff {
         // Numbers stand for the lines, so that a cell costs the same however long they are.
         var numbers = new HashMap<String, Integer>();
         after.forEach(line -> numbers.putIfAbsent(line, numbers.size()));
-        int[] later = after.stream().mapToInt(line -> numbers.getOrDefault(line, -1)).toArray();
+        int[] later =
+                after.stream().mapToInt(line -> numbers.getOrDefault(line, -1)).toArray();
         var common = new int[before.size() + 1][after.size() + 1];
         for (int i = before.size() - 1; i >= 0; i--) {
             int line = numbers.getOrDefault(before.get(i), -1);

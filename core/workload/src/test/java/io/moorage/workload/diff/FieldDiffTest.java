@@ -36,7 +36,8 @@ class FieldDiffTest {
     void shouldShowAChangeWithItsContextAndInvisibleChanges() {
         assertThat(new LineDiff().of("1\n2\n3\n4\n5\n6\n7\n8\n", "1\n2\n3\n4\nfive\n6\n7\n8\n"))
                 .containsExactly("...", "  3", "  4", "- 5", "+ five", "  6", "  7", "...");
-        assertThat(new LineDiff().of("a\nb\n", "a\r\nb")).containsExactly("- a", "+ a\\r", "  b", "- (final line break)");
+        assertThat(new LineDiff().of("a\nb\n", "a\r\nb"))
+                .containsExactly("- a", "+ a\\r", "  b", "- (final line break)");
     }
 
     @ParameterizedTest

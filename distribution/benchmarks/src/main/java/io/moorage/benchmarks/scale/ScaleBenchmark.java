@@ -298,7 +298,7 @@ public final class ScaleBenchmark {
                 1);
         seconds("firstWrite", "from the leader's death until a write", start);
         findLeader();
-        
+
         await("connected agents", fleet.connected::get, connected);
         seconds("agentsBack", "until all agents are back", start);
         launchOne();

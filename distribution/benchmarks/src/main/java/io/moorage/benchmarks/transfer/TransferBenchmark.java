@@ -104,7 +104,10 @@ public final class TransferBenchmark {
 
     /** Not a number if the Java runtime has no {@code jcmd}. */
     private double fullCollections() throws IOException {
-        return cluster.up().fullCollections().stream().asDoubleStream().findAny().orElse(Double.NaN);
+        return cluster.up().fullCollections().stream()
+                .asDoubleStream()
+                .findAny()
+                .orElse(Double.NaN);
     }
 
     private long run(Transfers transfers, Case one, Map<String, Double> peaks) throws Exception {

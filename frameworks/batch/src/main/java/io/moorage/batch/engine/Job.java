@@ -391,7 +391,8 @@ public final class Job {
     TaskId taskId(int ordinal, int launch) {
         var later = laterTags.floorEntry(launch);
         if (definition.reuse()) {
-            return new TaskId(WorkloadIds.flat(id()) + "." + (later == null ? tag : later.getValue()) + ".slot" + launch);
+            return new TaskId(
+                    WorkloadIds.flat(id()) + "." + (later == null ? tag : later.getValue()) + ".slot" + launch);
         }
         return LiveTask.id(
                 id(),

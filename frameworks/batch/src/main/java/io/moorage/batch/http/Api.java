@@ -51,7 +51,8 @@ public final class Api extends HttpApi {
         if (size < 2) {
             return path;
         }
-        boolean ofTask = size > 2 && path.get(size - 2).equals("tasks") && path.getLast().contains(".");
+        boolean ofTask =
+                size > 2 && path.get(size - 2).equals("tasks") && path.getLast().contains(".");
         int end = size - (ofTask ? 2 : JobDefinition.ROUTES.contains(path.getLast()) ? 1 : 0);
         return Stream.concat(Stream.of(String.join("/", path.subList(0, end))), path.subList(end, size).stream())
                 .toList();

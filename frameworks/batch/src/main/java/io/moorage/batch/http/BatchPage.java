@@ -249,7 +249,9 @@ record BatchPage(BatchEngine engine, Turn turn, String id, List<Job> jobs) {
             tab.line(Content.of("No task has started yet."));
         } else if (!JobRoutes.isWorkflow(id, jobs)) {
             tab.taskSpans(
-                    jobs.getFirst().submissionId(), WorkloadIds.flat(id) + ".", jobs.getFirst().createdAt());
+                    jobs.getFirst().submissionId(),
+                    WorkloadIds.flat(id) + ".",
+                    jobs.getFirst().createdAt());
         }
     }
 

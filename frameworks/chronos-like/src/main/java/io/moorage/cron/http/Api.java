@@ -91,7 +91,8 @@ public final class Api extends HttpApi {
         var call = belowPrefix(Call.of(request));
         return switch (call.resource()) {
             case "job" ->
-                Optional.of(String.join("/", call.rest())).filter(name -> !name.isEmpty() && call.method().equals("DELETE"));
+                Optional.of(String.join("/", call.rest()))
+                        .filter(name -> !name.isEmpty() && call.method().equals("DELETE"));
             case "iso8601", "dependency", "definition" ->
                 body(call)
                         .toOptional()

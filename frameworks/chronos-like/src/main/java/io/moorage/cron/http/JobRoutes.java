@@ -118,7 +118,10 @@ final class JobRoutes {
                         .toOptional()
                         .flatMap(known -> state.job(turn.caller(), known))
                         .isPresent();
-        if (!ofJob && path.size() == 4 && path.get(1).equals("task") && path.get(3).equals("progress")) {
+        if (!ofJob
+                && path.size() == 4
+                && path.get(1).equals("task")
+                && path.get(3).equals("progress")) {
             return runs.progress(call, access.job(path.get(0)), path.get(2));
         }
         if (!ofJob && path.size() != 1) {

@@ -23,7 +23,9 @@ record ClusterRegions(Clusters clusters, HomeRegion home) {
             return launches;
         }
         if (clusters.instances(cluster.id()).isEmpty()
-                && clusters.volumes().withPrefix(Cluster.keyPrefix(cluster.id())).isEmpty()) {
+                && clusters.volumes()
+                        .withPrefix(Cluster.keyPrefix(cluster.id()))
+                        .isEmpty()) {
             return List.of(launches.getFirst());
         }
         var region = clusters.regions().get(cluster.id()).map(Region::name).or(home::name);

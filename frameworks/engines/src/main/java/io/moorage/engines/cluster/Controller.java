@@ -114,8 +114,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
 
     @Override
     public List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> places) {
-        var cluster =
-                clusters.find(Cluster.idIn(gang.id())).orElseThrow();
+        var cluster = clusters.find(Cluster.idIn(gang.id())).orElseThrow();
         var tasks = new ArrayList<TaskInfo>();
         for (var place : places) {
             var member = place.member();

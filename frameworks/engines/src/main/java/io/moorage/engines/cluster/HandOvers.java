@@ -72,7 +72,9 @@ final class HandOvers {
         var tasks =
                 candidates(cluster, component).stream().map(Instance::taskId).toList();
         return new ElasticTasks(
-                Cluster.keyPrefix(cluster.id()) + component.name(), tasks, Math.min(tasks.size(), surplus(cluster, component)));
+                Cluster.keyPrefix(cluster.id()) + component.name(),
+                tasks,
+                Math.min(tasks.size(), surplus(cluster, component)));
     }
 
     private ElasticTasks pinnedTasks(Cluster cluster, Component component) {

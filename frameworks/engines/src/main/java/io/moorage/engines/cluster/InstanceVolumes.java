@@ -48,7 +48,9 @@ record InstanceVolumes(Clusters clusters, Cluster cluster, Turn turn) {
     /** Such volumes may not be known here yet. */
     private boolean mayHaveNamedVolumes(Component component) {
         return !clusters.history(cluster.id(), component.name()).readyDigest().isEmpty()
-                && clusters.volumes().withPrefix(Cluster.keyPrefix(cluster.id())).isEmpty();
+                && clusters.volumes()
+                        .withPrefix(Cluster.keyPrefix(cluster.id()))
+                        .isEmpty();
     }
 
     /** Starts to adopt the persistent volumes that no task uses. */

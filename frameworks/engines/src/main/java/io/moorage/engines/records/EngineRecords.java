@@ -68,7 +68,8 @@ public final class EngineRecords {
     }
 
     public Optional<String> get(String engine, String component, String key) {
-        return records.get(WorkloadIds.flat(engine) + "/" + component + "/" + key).map(Text::value);
+        return records.get(WorkloadIds.flat(engine) + "/" + component + "/" + key)
+                .map(Text::value);
     }
 
     /** Returns a modifiable copy of a component's records. */

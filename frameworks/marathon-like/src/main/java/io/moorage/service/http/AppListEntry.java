@@ -48,7 +48,9 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                 .column("deployment", deployment().map(Deployment::id).orElse(""));
         addEvents(entry);
         addObstacles(entry);
-        if (ready < desired() || unhealthy > 0 || !engine.state().history(app.id()).exits().isEmpty()) {
+        if (ready < desired()
+                || unhealthy > 0
+                || !engine.state().history(app.id()).exits().isEmpty()) {
             entry.since(troubledSince(unhealthy));
         }
         var problem = withProblem(entry, ready, unhealthy);
@@ -66,7 +68,9 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
     /** Returns when the app last worked as it should, or else when it got a configuration that never has. */
     private Instant troubledSince(int unhealthy) {
         var history = engine.state().history(app.id());
-        if (history.lastHealthy().filter(version -> !version.isBefore(app.configVersion())).isEmpty()) {
+        if (history.lastHealthy()
+                .filter(version -> !version.isBefore(app.configVersion()))
+                .isEmpty()) {
             return app.configVersion();
         }
         var firstExit = now;
@@ -76,7 +80,9 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
             }
         }
         var failing = unhealthy > 0 || counts().unreachable() > 0 ? instances() : Stream.<Instance>empty();
-        return Stream.concat(failing.flatMap(AppListEntry::lastWorked), Stream.of(firstExit).filter(now::isAfter))
+        return Stream.concat(
+                        failing.flatMap(AppListEntry::lastWorked),
+                        Stream.of(firstExit).filter(now::isAfter))
                 .min(Comparator.naturalOrder())
                 .orElseGet(() -> history.exits().stream()
                         .findFirst()

@@ -19,9 +19,7 @@ import java.util.Optional;
  */
 public record DefaultNetwork(String name) {
     public static final Setting<Optional<DefaultNetwork>> SETTING = Setting.of(
-                    "default_network_name",
-                    "the container network of services that name none",
-                    DefaultNetwork::new)
+                    "default_network_name", "the container network of services that name none", DefaultNetwork::new)
             .optional();
 
     public DefaultNetwork {

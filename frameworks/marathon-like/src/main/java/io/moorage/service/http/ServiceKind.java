@@ -237,9 +237,11 @@ public sealed class ServiceKind implements WorkloadKind permits PodKind {
         var own = AppId.parse(absolute(id));
         var similar = own.map(appId -> sources.similar().apply(turn, appId));
         // A dry run may have no stored service to ask, so its rivals decide.
-        var asked = own.flatMap(view::app).map(Stream::of).orElseGet(() -> similar.stream()
-                .flatMap(json -> json.path("createdAt").propertyStream())
-                .flatMap(rival -> AppId.parse(rival.getKey()).flatMap(view::app).stream()));
+        var asked = own.flatMap(view::app)
+                .map(Stream::of)
+                .orElseGet(() -> similar.stream()
+                        .flatMap(json -> json.path("createdAt").propertyStream())
+                        .flatMap(rival -> AppId.parse(rival.getKey()).flatMap(view::app).stream()));
         return asked.anyMatch(app -> app.definition().behavior().wording().mesosDnsNames())
                 ? similar
                 : Optional.empty();

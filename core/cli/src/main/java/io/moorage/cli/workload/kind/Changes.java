@@ -44,7 +44,8 @@ public record Changes(JsonNode json) {
         var remedy = answer.notFound() || answer.forbidden()
                 ? "Upgrade the masters, or use the 'moor' command of their release."
                 : "Fix the error above and retry.";
-        return new Changes(answer.orFail("Cannot compare the definitions.", remedy).json());
+        return new Changes(
+                answer.orFail("Cannot compare the definitions.", remedy).json());
     }
 
     private static JsonNode orEmpty(JsonNode definition) {

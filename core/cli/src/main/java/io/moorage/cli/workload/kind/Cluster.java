@@ -81,7 +81,11 @@ public final class Cluster {
     private Optional<String> cause(ApiRequest<?, ?> request) {
         try {
             return causes.computeIfAbsent(
-                    request.url(), url -> Optional.of(master.get(url)).filter(Answer::ok).flatMap(answer -> answer.json().optional("cause")).map(JsonNode::asText));
+                    request.url(),
+                    url -> Optional.of(master.get(url))
+                            .filter(Answer::ok)
+                            .flatMap(answer -> answer.json().optional("cause"))
+                            .map(JsonNode::asText));
         } catch (FailedException unreachable) {
             return Optional.empty();
         }

@@ -29,7 +29,6 @@ public record Listing(String field, List<JsonNode> rows, Table table) {
         verb.say(tables);
     }
 
-
     public static <T> List<T> orEmpty(Supplier<List<T>> request, Consumer<FailedException> failed) {
         try {
             return request.get();

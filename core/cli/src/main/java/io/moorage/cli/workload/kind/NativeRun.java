@@ -44,9 +44,7 @@ public final class NativeRun implements Submission {
     public record Submitted(KindClient kind, String id, boolean created, boolean changed, ObjectNode complete) {
         /** Returns why a task is too large for every agent. */
         public Optional<String> neverFits() {
-            return changed
-                    ? new Cluster(kind.master()).neverFitsNative(complete)
-                    : Optional.empty();
+            return changed ? new Cluster(kind.master()).neverFitsNative(complete) : Optional.empty();
         }
     }
 

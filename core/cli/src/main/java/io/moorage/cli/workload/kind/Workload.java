@@ -28,8 +28,6 @@ public interface Workload {
     /** Returns the type and ID, for a list of ambiguous matches. */
     String label();
 
-    
-
     /** Returns the sandboxes whose output {@code moor logs} prints. */
     List<Sandbox> sandboxes();
 
@@ -60,8 +58,6 @@ public interface Workload {
 
     /** Returns the tasks in which {@code moor exec} can run. */
     List<Sandbox> running();
-
-    
 
     /** Kills its tasks, or returns false to leave that to the kind's action. */
     default boolean kill(Verb verb) {

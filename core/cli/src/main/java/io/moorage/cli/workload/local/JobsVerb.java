@@ -89,7 +89,10 @@ public final class JobsVerb extends AskingVerb {
                     (key, value) -> input.withObjectProperty("parameters").put(key, value));
             act(kind, "run", input);
         } else if (!wish.backfill.isEmpty()) {
-            act(kind, "backfill", Json.object().put("from", wish.backfill.getFirst()).put("to", wish.backfill.getLast()));
+            act(
+                    kind,
+                    "backfill",
+                    Json.object().put("from", wish.backfill.getFirst()).put("to", wish.backfill.getLast()));
         } else if (wish.cancelBackfill) {
             act(kind, "cancel-backfill", Json.object());
         } else if (wish.suspend || wish.resume) {

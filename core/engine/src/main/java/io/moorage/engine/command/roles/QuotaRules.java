@@ -63,7 +63,8 @@ final class QuotaRules {
         for (var entry : asked.entrySet()) {
             var stored = names(view.decided().role(entry.getKey()).quota()).toList();
             var unknown = names(entry.getValue())
-                    .filter(name -> !stored.contains(name) && known.problem(name, false).isPresent())
+                    .filter(name ->
+                            !stored.contains(name) && known.problem(name, false).isPresent())
                     .findFirst();
             if (unknown.isPresent()) {
                 var names = Stream.of(STANDARD_NAMES, known.ofCluster(), known.ofAgents())

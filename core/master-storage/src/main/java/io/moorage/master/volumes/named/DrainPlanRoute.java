@@ -76,8 +76,10 @@ public record DrainPlanRoute(VolumeViews views) implements Feature {
                 .sorted(Comparator.comparing(task -> task.key().taskId().value()))
                 .toList();
         // During a drain, the room may already be taken by the replacements themselves.
-        boolean draining =
-                state.decided().agent(agent.id()).filter(AdmittedAgent::draining).isPresent();
+        boolean draining = state.decided()
+                .agent(agent.id())
+                .filter(AdmittedAgent::draining)
+                .isPresent();
         var leaving = live.stream()
                 .filter(task -> !draining && outcome(state, agent, task).equals("replaced"))
                 .toList();

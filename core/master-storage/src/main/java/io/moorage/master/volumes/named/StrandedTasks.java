@@ -21,7 +21,9 @@ final class StrandedTasks {
         leaving.stream()
                 .filter(task -> !task.auxiliary() && !task.info().resources().anyRevocable())
                 .forEach(task -> groups.computeIfAbsent(
-                                task.info().group().stream().findFirst().orElse(task.key().taskId()),
+                                task.info().group().stream()
+                                        .findFirst()
+                                        .orElse(task.key().taskId()),
                                 first -> new ArrayList<>())
                         .add(task));
         var others = state.offerableAgents().stream()
