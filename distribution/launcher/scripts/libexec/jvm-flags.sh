@@ -13,6 +13,7 @@
 #          The heap starts small, because a large one fills up before its first collection, which costs 55 MB.
 #          The survivor spaces hold the buffers of a transfer, which would otherwise be promoted.
 #          With C1's small default code cache, up would run a full collection during its first launch.
+#          With the default threshold, the code that is compiled for its first large transfer would cause one.
 # rehearse In addition to those of bench. A replay has so much hot code that, with full inlining, C2 compiles for minutes.
 # small    A master with one or two CPUs. There, C2 and its profiling double the CPU time of a burst on a new leader.
 # large    A master that was given a heap of 4 GiB or more. With so many tasks, C2 pays off on any host, and so do huge pages.
@@ -27,7 +28,7 @@ server   21   -Dio.netty.resolver.dns.defaultNameServerFallback=127.0.0.1
 server   21   -Dio.netty.jfr.enabled=false -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
 up       21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m -XX:ReservedCodeCacheSize=128m
 up       21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
-up       21   -XX:NewSize=16m -XX:SurvivorRatio=4
+up       21   -XX:NewSize=16m -XX:SurvivorRatio=4 -XX:SweeperThreshold=40
 bench    21   -XX:+UseSerialGC -XX:NewSize=512m
 rehearse 21   -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000
 agent    21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m
