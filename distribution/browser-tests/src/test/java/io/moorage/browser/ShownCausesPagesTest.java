@@ -56,7 +56,7 @@ class ShownCausesPagesTest extends DetailPageTest {
                 directory.resolve("policy.json"),
                 json("{'roles':{'red':{'default_user':'%s'}}}").formatted(System.getProperty("user.name")));
         startBrowser();
-        up = new LocalCluster("marathon-like", "batch");
+        up = new LocalCluster();
         // The secret turns TLS on. It is where the owner's token expects the key of a single master.
         var secret = Files.createDirectories(up.data().resolve("master")).resolve("secret");
         tls = Optional.of(TestCertificate.trusting(
@@ -270,8 +270,11 @@ class ShownCausesPagesTest extends DetailPageTest {
     }
 
     private static JsonNode await(String path, Predicate<JsonNode> condition) {
-        return up.awaitPresent(
-                path, () -> Optional.of(asOwner("GET", WORKLOADS + path, "")).filter(condition));
+        try {
+            return up.awaitPresent(path, () -> Optional.of(asOwner("GET", WORKLOADS + path, "")).filter(condition));
+        } catch (AssertionError late) {
+            throw new AssertionError(up.awaitPresent("the workloads", () -> Optional.of(asOwner("GET", "/moorage/v1/views/workloads", ""))), late);
+        }
     }
 
     private static void shell(String script) throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import java.util.Map;
  * The pool for which a {@link NodeProvider} is called.
  *
  * @param cluster the tag of this cluster, which a restore from a backup does not change
+ * @param pool its ID, which may be a path such as {@code shop/gpu}
  * @param settings the pool's settings, including the values of its secrets
  */
 @Stable

@@ -1,5 +1,6 @@
 package io.moorage.cli.workload;
 
+import io.moorage.api.WorkloadIds;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -127,7 +128,7 @@ final class ApplicationRun {
         return children.keySet().stream()
                 .filter(key -> !defined.contains(key))
                 .map(PartResults::idOf)
-                .filter(child -> !task.startsWith(child + "."))
+                .filter(child -> !task.startsWith(WorkloadIds.flat(child) + "."))
                 .map(child ->
                         environment.flatMap(copy -> copy.originalId(child)).orElse(child))
                 .sorted()

@@ -1,5 +1,6 @@
 package io.moorage.master.explain;
 
+import io.moorage.master.server.HttpException;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -45,6 +46,9 @@ public record ExplainRoutes(MasterContext master) implements Feature {
         boolean now = call.query("now").equals(Optional.of("true"));
         var claim = RoleClaim.accepting(
                 call.query("role").map(Role::new), call.context().queryParam("accepts"));
+        if (!claim.role().equals(Role.DEFAULT) && !call.sight().role(claim.role())) {
+            throw new HttpException(403, "You may not see the resources of role '%s'.".formatted(claim.role().value()));
+        }
         // What other teams use is not for the caller to see.
         var state = now ? call.state() : call.published().state();
         return new ExplainApi.TaskFit(

@@ -1,5 +1,6 @@
 package io.moorage.master.bundles;
 
+import io.moorage.master.server.RequestThreads;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
@@ -47,6 +48,10 @@ public final class BundleRoutes implements Feature {
     /** Such a file is held in memory. */
     private static final int TASK_FILE_BYTES_MAX = 16 << 20;
 
+    /** Each holds two definitions in memory. */
+    private static final int COMPARISONS_MAX = 8;
+
+    private final RequestThreads comparisons = new RequestThreads("comparisons", COMPARISONS_MAX);
     private final Map<String, Integer> requests = new ConcurrentHashMap<>();
     private final MasterContext master;
     private final Bundles bundles;
@@ -113,11 +118,11 @@ public final class BundleRoutes implements Feature {
     }
 
     private void compareDefinitions(Call<WorkloadApi.Comparison, WorkloadApi.Differences> call) {
-        var vertx = master.vertx();
-        vertx.executeBlocking(() -> DefinitionComparison.of(call.body()), false)
-                .compose(comparison -> changedFiles(call, comparison)
-                        .compose(changed -> vertx.executeBlocking(
-                                () -> Answers.encode(RecordWriter.write(comparison.describe(changed))), false)))
+        comparisons.run(master.vertx().getOrCreateContext(), call.caller(), () -> {
+                    var comparison = DefinitionComparison.of(call.body());
+                    var changed = changedFiles(call, comparison).toCompletionStage().toCompletableFuture().join();
+                    return Answers.encode(RecordWriter.write(comparison.describe(changed)));
+                })
                 .onSuccess(body -> Answers.send(call.context().response(), 200, body))
                 .onFailure(call.context()::fail);
     }
@@ -127,7 +132,6 @@ public final class BundleRoutes implements Feature {
         if (comparison.uploads().isEmpty() || bundles.hasNone()) {
             return Future.succeededFuture(Map.of());
         }
-        count(call.context());
         return bundles.submit(catalog -> comparison.files(catalog, role -> bundles.mayWrite(call.caller(), role)))
                 .otherwise(Map.of());
     }

@@ -45,7 +45,7 @@ class CallerRelayTest {
 
     @Test
     void shouldNeverLendTheOwnersRightsToAnotherCaller() {
-        try (var share = budget.new Share()) {
+        try (var share = budget.new Share("red")) {
             client(Optional.of("Basic YTpi"), false, share, Duration.ofMinutes(1))
                     .get("/large");
             client(Optional.empty(), true, share, Duration.ofMinutes(1)).get("/large");
@@ -61,33 +61,36 @@ class CallerRelayTest {
     @Test
     void shouldChangeNothing() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> owner(budget.new Share()).delete("/large"));
+                .isThrownBy(() -> owner(budget.new Share("red")).delete("/large"));
         assertThat(received).isEmpty();
     }
 
     @Test
     void shouldEndAViewThatReadsTooMuchAndGiveItsPartBack() {
-        try (var first = budget.new Share()) {
+        try (var first = budget.new Share("red")) {
             owner(first).get("/large");
             assertThat(owner(first).get("/large").text()).hasSize(BODY_BYTES);
 
-            try (var second = budget.new Share()) {
+            try (var second = budget.new Share("red")) {
                 assertThatExceptionOfType(HttpException.class)
                         .isThrownBy(() -> owner(second).get("/large"))
                         .matches(busy -> busy.status() == 503);
+                try (var other = budget.new Share("blue")) {
+                    assertThat(owner(other).get("/health").ok()).as("a small view of another team").isTrue();
+                }
             }
             assertThatExceptionOfType(HttpException.class)
                     .isThrownBy(() -> owner(first).get("/large"))
                     .matches(tooLarge -> tooLarge.status() == 422);
         }
 
-        assertThat(owner(budget.new Share()).get("/large").ok()).isTrue();
+        assertThat(owner(budget.new Share("red")).get("/large").ok()).isTrue();
     }
 
     @Test
     void shouldSendNothingAfterTheDeadline() {
         assertThatExceptionOfType(HttpException.class)
-                .isThrownBy(() -> client(Optional.empty(), true, budget.new Share(), Duration.ZERO)
+                .isThrownBy(() -> client(Optional.empty(), true, budget.new Share("red"), Duration.ZERO)
                         .get("/large"))
                 .withMessageContaining("in time");
         assertThat(received).isEmpty();

@@ -1,5 +1,7 @@
 package io.moorage.master.server;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,8 +19,14 @@ import java.util.function.Consumer;
 
 /** Reads the small JSON objects that operators send, and responds with 400 to anything else. No body is an empty object. */
 public final class JsonBody {
-    private static final ObjectReader PARSER =
-            DatabindCodec.mapper().reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    /** Enough for the largest manifest of a bundle. A tree takes about 40 bytes for each token. */
+    private static final int TOKENS_MAX = 600_000;
+
+    private static final ObjectReader PARSER = DatabindCodec.mapper()
+            .reader()
+            .with(DatabindCodec.mapper().getFactory().copy().setStreamReadConstraints(
+                    StreamReadConstraints.builder().maxTokenCount(TOKENS_MAX).build()))
+            .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String NO_OBJECT = "The request body must be a JSON object.";
 
     private JsonBody() {}
@@ -47,6 +55,8 @@ public final class JsonBody {
                     instanceof ObjectNode body) {
                 return body;
             }
+        } catch (StreamConstraintsException e) {
+            throw new IllegalArgumentException("The request body has too many values, or is nested too deeply.", e);
         } catch (IOException e) {
             throw new IllegalArgumentException(NO_OBJECT, e);
         }
