@@ -16,6 +16,7 @@ TenantConsoleTest   ^docs/
 MarkdownLinksTest   .
 ArchiveTest         .
 GeneratedReferenceTest ^docs/reference/generated/
+MessagesTest        ^docs/reference/generated/commands[.]md
 ManualLengthTest    ^docs/
 MonitoringTest      ^docs/operate/monitoring[.]md
 GuidesTest          ^docs/guides/

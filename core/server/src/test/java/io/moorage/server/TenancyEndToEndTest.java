@@ -263,9 +263,13 @@ class TenancyEndToEndTest {
                     .doesNotContain("pink");
         }
         var framework = blue.json("/v2/info").path("frameworkId").asText();
-        assertThat(blue.send("GET /moorage/v1/explain/fit?role=blue&cpus=9999")).startsWith("200").contains("9999 cpus");
-        assertThat(blue.send("GET /moorage/v1/explain/fit?accepts=pink&cpus=9999")).startsWith("403");
-        assertThat(blue.send("POST /moorage/v1/differences {'before':{},'after':{'a':[%s0]}}".formatted("0,".repeat(600_000))))
+        assertThat(blue.send("GET /moorage/v1/explain/fit?role=blue&cpus=9999"))
+                .startsWith("200")
+                .contains("9999 cpus");
+        assertThat(blue.send("GET /moorage/v1/explain/fit?accepts=pink&cpus=9999"))
+                .startsWith("403");
+        assertThat(blue.send("POST /moorage/v1/differences {'before':{},'after':{'a':[%s0]}}"
+                        .formatted("0,".repeat(600_000))))
                 .startsWith("400")
                 .contains("too many values");
         var explain = "GET /moorage/v1/explain/frameworks/" + framework;

@@ -202,13 +202,13 @@ class ShownCausesPagesTest extends DetailPageTest {
     @Order(6)
     void shouldShowNoFailureAfterDownAndUp() throws Exception {
         var stopped = runningTask(awaitRunning("batch/train"));
+        // The page is loaded before a container starts again.
+        signInAsTeam();
         up.run("down", "--data", up.data().toString());
         up.startAgain();
         await(
                 "batch/train",
                 job -> runningTask(job).isPresent() && !runningTask(job).equals(stopped));
-        signInAsTeam();
-
         visit("/services/%2Flocked?tab=exits");
 
         assertThat(row("was stopped")).containsText("moor down");
@@ -271,9 +271,16 @@ class ShownCausesPagesTest extends DetailPageTest {
 
     private static JsonNode await(String path, Predicate<JsonNode> condition) {
         try {
-            return up.awaitPresent(path, () -> Optional.of(asOwner("GET", WORKLOADS + path, "")).filter(condition));
+            return up.awaitPresent(
+                    path,
+                    () -> Optional.of(asOwner("GET", WORKLOADS + path, "")).filter(condition));
         } catch (AssertionError late) {
-            throw new AssertionError(up.awaitPresent("the workloads", () -> Optional.of(asOwner("GET", "/moorage/v1/views/workloads", ""))), late);
+            throw new AssertionError(
+                    up.awaitPresent(
+                                    "the workloads",
+                                    () -> Optional.of(asOwner("GET", "/moorage/v1/views/workloads", "")))
+                            .toString(),
+                    late);
         }
     }
 

@@ -31,8 +31,8 @@ class CachePortabilityTest {
         // when
         moor.run(Map.of("CALLS", calls.toString()), "cache");
 
-        // then the client and the start cache each take one JVM to record and one to write
-        assertThat(Files.readAllLines(calls)).hasSize(4).allMatch(call -> call.contains(NO_MACHINE_CODE));
+        // then the two client caches and the start cache each take one JVM to record and one to write
+        assertThat(Files.readAllLines(calls)).hasSize(6).allMatch(call -> call.contains(NO_MACHINE_CODE));
     }
 
     @ParameterizedTest
@@ -44,13 +44,13 @@ class CachePortabilityTest {
         moor.bundledRuntime(version);
         moor.run(NOTHING, "cache");
 
-        for (var command : List.of("up", "master", "agent", "bench", "ps")) {
+        for (var command : List.of("up", "master", "agent", "bench", "ps", "rm")) {
             // when
             var flags = moor.run(NOTHING, command).output();
 
             // then a misspelled flag in MOOR_JAVA_OPTS is still an error
             assertThat(flags)
-                    .containsPattern("-XX:(AOTCache|SharedArchiveFile)=.*/(start|client)-")
+                    .containsPattern("-XX:(AOTCache|SharedArchiveFile)=.*/(start|client|short)-")
                     .doesNotContain("IgnoreUnrecognizedVMOptions");
             assertThat(flags.contains(NO_MACHINE_CODE)).as(command).isEqualTo(needsFlag);
         }

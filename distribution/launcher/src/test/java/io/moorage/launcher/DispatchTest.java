@@ -91,7 +91,7 @@ class DispatchTest {
 
         // then
         assertThat(run.errors()).isEmpty();
-        assertThat(run.output()).endsWith("io.moorage.cli.Moor\nps\n");
+        assertThat(run.output()).endsWith("io.moorage.cli.ShortPath\nps\n");
     }
 
     @Test

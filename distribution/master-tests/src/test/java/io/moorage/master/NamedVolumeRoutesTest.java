@@ -131,7 +131,8 @@ class NamedVolumeRoutesTest {
         }
         assertThat(volume(reader, "guarded").getJsonArray("allowed")).isEmpty();
         assertThat(volume(junior, "guarded?role=red").getJsonArray("allowed"))
-                .containsExactly("move", "restore", "snapshot");
+                .as("no other agent could take it, so it cannot move")
+                .containsExactly("restore", "snapshot");
     }
 
     @Test

@@ -187,7 +187,7 @@ class GroupTest {
                 .mapToObj(i -> "{'id':'a%d','cmd':'%s'}".formatted(i, "x".repeat(40_000)))
                 .collect(Collectors.joining(",", "[", "]"));
         // then
-        assertThat(send("PUT", "/v2/apps", many, 422).get("message").asText()).contains("101 apps", "100");
+        assertThat(send("PUT", "/v2/apps", many, 422).get("message").asText()).contains("101 services", "100");
         assertThat(send("PUT", "/v2/apps", "[" + "0,".repeat(1000) + "0]", 422)
                         .get("message")
                         .asText())

@@ -1,11 +1,11 @@
 package io.moorage.cli.workload;
 
-import io.moorage.api.WorkloadIds;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
+import io.moorage.api.WorkloadIds;
 import io.moorage.api.tenancy.Environment;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.MasterClient;

@@ -1,6 +1,5 @@
 package io.moorage.master.explain;
 
-import io.moorage.master.server.HttpException;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -17,6 +16,7 @@ import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
+import io.moorage.master.server.HttpException;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.ExplainApi;
@@ -47,7 +47,10 @@ public record ExplainRoutes(MasterContext master) implements Feature {
         var claim = RoleClaim.accepting(
                 call.query("role").map(Role::new), call.context().queryParam("accepts"));
         if (!claim.role().equals(Role.DEFAULT) && !call.sight().role(claim.role())) {
-            throw new HttpException(403, "You may not see the resources of role '%s'.".formatted(claim.role().value()));
+            throw new HttpException(
+                    403,
+                    "You may not see the resources of role '%s'."
+                            .formatted(claim.role().value()));
         }
         // What other teams use is not for the caller to see.
         var state = now ? call.state() : call.published().state();

@@ -1,6 +1,5 @@
 package io.moorage.master.bundles;
 
-import io.moorage.master.server.RequestThreads;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
@@ -20,6 +19,7 @@ import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.RequestThreads;
 import io.moorage.master.server.Routes;
 import io.moorage.master.stores.Grant;
 import io.moorage.master.stores.StoreGate;
@@ -118,9 +118,13 @@ public final class BundleRoutes implements Feature {
     }
 
     private void compareDefinitions(Call<WorkloadApi.Comparison, WorkloadApi.Differences> call) {
-        comparisons.run(master.vertx().getOrCreateContext(), call.caller(), () -> {
+        comparisons
+                .run(master.vertx().getOrCreateContext(), call.caller(), () -> {
                     var comparison = DefinitionComparison.of(call.body());
-                    var changed = changedFiles(call, comparison).toCompletionStage().toCompletableFuture().join();
+                    var changed = changedFiles(call, comparison)
+                            .toCompletionStage()
+                            .toCompletableFuture()
+                            .join();
                     return Answers.encode(RecordWriter.write(comparison.describe(changed)));
                 })
                 .onSuccess(body -> Answers.send(call.context().response(), 200, body))

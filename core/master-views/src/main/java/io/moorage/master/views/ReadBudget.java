@@ -24,7 +24,8 @@ final class ReadBudget {
     private synchronized boolean add(Object tenant, long bytes) {
         long own = byTenant.getOrDefault(tenant, 0L) + bytes;
         byTenant.compute(tenant, (same, before) -> own == 0 ? null : own);
-        return own <= bytesMax / RESERVE_DIVISOR || byTenant.values().stream().mapToLong(Long::longValue).sum() <= bytesMax;
+        return own <= bytesMax / RESERVE_DIVISOR
+                || byTenant.values().stream().mapToLong(Long::longValue).sum() <= bytesMax;
     }
 
     /** The part of one view. */

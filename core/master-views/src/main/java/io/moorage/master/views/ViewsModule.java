@@ -69,7 +69,8 @@ public final class ViewsModule implements MasterModule, Feature {
         boolean fromOwner = LocalOwner.sent(context.request());
         var query = context.queryParams();
         threads.run(context.vertx().getOrCreateContext(), call.caller(), () -> {
-                    try (var share = budget.new Share(List.of(call.caller().principal(), call.caller().roles()))) {
+                    try (var share = budget
+                    .new Share(List.of(call.caller().principal(), call.caller().roles()))) {
                         var relay = new CallerRelay(
                                 new MasterTransport(this::sockets, true),
                                 authorization,

@@ -76,7 +76,9 @@ class CallerRelayTest {
                         .isThrownBy(() -> owner(second).get("/large"))
                         .matches(busy -> busy.status() == 503);
                 try (var other = budget.new Share("blue")) {
-                    assertThat(owner(other).get("/health").ok()).as("a small view of another team").isTrue();
+                    assertThat(owner(other).get("/health").ok())
+                            .as("a small view of another team")
+                            .isTrue();
                 }
             }
             assertThatExceptionOfType(HttpException.class)

@@ -1,7 +1,7 @@
 package io.moorage.master.server;
 
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,8 +24,12 @@ public final class JsonBody {
 
     private static final ObjectReader PARSER = DatabindCodec.mapper()
             .reader()
-            .with(DatabindCodec.mapper().getFactory().copy().setStreamReadConstraints(
-                    StreamReadConstraints.builder().maxTokenCount(TOKENS_MAX).build()))
+            .with(DatabindCodec.mapper()
+                    .getFactory()
+                    .copy()
+                    .setStreamReadConstraints(StreamReadConstraints.builder()
+                            .maxTokenCount(TOKENS_MAX)
+                            .build()))
             .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String NO_OBJECT = "The request body must be a JSON object.";
 

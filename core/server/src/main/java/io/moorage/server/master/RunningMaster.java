@@ -21,7 +21,8 @@ public record RunningMaster(Master master, MasterAddress address) {
             "IntegrationsModule",
             "MesosModule",
             "MonitoringModule",
-            "StorageModule");
+            "StorageModule",
+            "ViewsModule");
 
     /** Adds the settings that differ between {@code moor master} and {@code moor up}. */
     public interface Setup {
