@@ -1,5 +1,6 @@
 package io.moorage.master.explain;
 
+import java.util.stream.Collectors;
 import io.moorage.api.Resources;
 import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.state.ClusterState;
@@ -57,22 +58,26 @@ record AgentSizes(List<Size> agents, Resources shared, String has) {
         for (var agent : agents) {
             var missing = local.stream()
                     .filter(name -> wanted.units(name) > agent.usable().units(name))
-                    .findFirst();
+                    .toList();
             if (missing.isEmpty()) {
                 return Optional.empty();
             }
             if (reasons.size() < NAMED_MAX) {
                 reasons.add("needs %s, agent %s %s %s"
                         .formatted(
-                                words(missing.get(), wanted),
+                                words(missing, wanted),
                                 agent.hostname(),
                                 has,
-                                words(missing.get(), agent.usable())));
+                                words(missing, agent.usable())));
             }
         }
         int more = agents.size() - NAMED_MAX;
         return Optional.of("One instance " + String.join("; it ", reasons)
                 + (more > 0 ? "; and so on for %d more.".formatted(more) : "."));
+    }
+
+    private static String words(List<String> names, Resources resources) {
+        return names.stream().map(name -> words(name, resources)).collect(Collectors.joining(" and "));
     }
 
     private static String words(String name, Resources resources) {

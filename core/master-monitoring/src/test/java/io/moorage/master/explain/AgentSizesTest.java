@@ -28,6 +28,12 @@ class AgentSizesTest {
     }
 
     @Test
+    void shouldNameEveryResourceThatIsShort() {
+        assertThat(sizes.shortfall(Resources.of(9, 8192, 0)).orElseThrow())
+                .startsWith("One instance needs 9 cpus and 8 GiB of memory, agent harbour has 8 cpus and ");
+    }
+
+    @Test
     void shouldCompareAClusterResourceWithItsTotal() {
         assertThat(sizes.shortfall(LICENSES.plus(LICENSES)))
                 .contains("One instance needs 4 licenses, and the whole cluster has 2 licenses.");
