@@ -13,8 +13,6 @@ import org.junit.jupiter.api.Test;
 /** The everyday commands for workloads with IDs such as {@code shop/nightly}, on a real master and agent. */
 @Tag("system")
 class PathIdsEndToEndTest {
-    private static final String DEFINITION = "{moorage: 1, cpus: 0.1, mem: 32MiB, %s}";
-
     @Test
     void shouldRunInspectAndRemoveEachKind() throws Exception {
         try (var cluster = new LocalCluster("batch", "chronos-like", "engines").start()) {
@@ -82,7 +80,7 @@ class PathIdsEndToEndTest {
     }
 
     private static void run(LocalCluster cluster, String fields) throws Exception {
-        var file = Files.writeString(cluster.home().resolve("workload.yaml"), DEFINITION.formatted(fields));
+        var file = Files.writeString(cluster.home().resolve("workload.yaml"), "{moorage: 1, cpus: 0.1, mem: 32MiB, %s}".formatted(fields));
         moor(cluster, "run", file.toString());
     }
 

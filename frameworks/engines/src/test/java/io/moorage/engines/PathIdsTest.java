@@ -49,8 +49,9 @@ class PathIdsTest {
         run("c", TOY);
         run("c/d", "'template': 'flink', 'version': '2.3.0', 'mem': '256MiB'");
         var leader = host.live("c/d.jobmanager-0").getLast().info().taskId();
-        var write = "{'engine': 'c/d', 'task': '%s', 'acquire': true, 'sequence': 1, 'put': {'plan': 'a'}}";
-        assertThat(host.request("POST", RecordRoutes.PATH, write.formatted(leader.value()))
+        var write = "{'engine': 'c/d', 'task': '%s', 'acquire': true, 'sequence': 1, 'put': {'plan': 'a'}}"
+                .formatted(leader.value());
+        assertThat(host.request("POST", RecordRoutes.PATH, write)
                         .status())
                 .isEqualTo(200);
 
