@@ -80,7 +80,8 @@ class PathIdsEndToEndTest {
     }
 
     private static void run(LocalCluster cluster, String fields) throws Exception {
-        var file = Files.writeString(cluster.home().resolve("workload.yaml"), "{moorage: 1, cpus: 0.1, mem: 32MiB, %s}".formatted(fields));
+        var file = Files.writeString(
+                cluster.home().resolve("workload.yaml"), "{moorage: 1, cpus: 0.1, mem: 32MiB, %s}".formatted(fields));
         moor(cluster, "run", file.toString());
     }
 

@@ -51,9 +51,7 @@ class PathIdsTest {
         var leader = host.live("c/d.jobmanager-0").getLast().info().taskId();
         var write = "{'engine': 'c/d', 'task': '%s', 'acquire': true, 'sequence': 1, 'put': {'plan': 'a'}}"
                 .formatted(leader.value());
-        assertThat(host.request("POST", RecordRoutes.PATH, write)
-                        .status())
-                .isEqualTo(200);
+        assertThat(host.request("POST", RecordRoutes.PATH, write).status()).isEqualTo(200);
 
         purgeC();
 

@@ -1,6 +1,5 @@
 package io.moorage.master.explain;
 
-import java.util.stream.Collectors;
 import io.moorage.api.Resources;
 import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.state.ClusterState;
@@ -10,6 +9,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Compares a task with what each agent has, so that work that can never start does not have to be awaited.
@@ -64,11 +64,7 @@ record AgentSizes(List<Size> agents, Resources shared, String has) {
             }
             if (reasons.size() < NAMED_MAX) {
                 reasons.add("needs %s, agent %s %s %s"
-                        .formatted(
-                                words(missing, wanted),
-                                agent.hostname(),
-                                has,
-                                words(missing, agent.usable())));
+                        .formatted(words(missing, wanted), agent.hostname(), has, words(missing, agent.usable())));
             }
         }
         int more = agents.size() - NAMED_MAX;
