@@ -118,7 +118,8 @@ class OpenApiResponsesTest {
                     && !needsStore
                     && !needsMesh
                     && !read.at("/tags/0").asText().equals("internal")) {
-                api.get(fill(path.getKey()) + (path.getKey().equals("/logs") ? "?pattern=." : ""));
+                var query = path.getKey().startsWith("/views/") ? "?id=" + fill("{workloadId}") : "";
+                api.get(fill(path.getKey()) + (path.getKey().equals("/logs") ? "?pattern=." : query));
             }
         }
         for (var target : List.of(
