@@ -15,8 +15,8 @@ class ViewVerbTest {
 
     @Test
     void shouldPrintTheOutputAndTheWarningsBeforeAFailure() throws IOException {
-        var result = describe(503, """
-                {"output": "web\\u001b[2J\\n", "warnings": ["Late."], "failure": {"what": "No.", "why": "Down.", "remedy": "Wait."}}""");
+        var result = describe(200, """
+                {"output": "web\\u001b[2J\\n", "warnings": ["Late."], "failure": {"exitCode": 3, "what": "No.", "why": "Down.", "remedy": "Wait."}}""");
 
         assertThat(result.output()).isEqualTo("web\\u001B[2J\n");
         assertThat(result.errors()).containsSubsequence("warning: Late.", "moor: No.", "Down.", "Wait.");

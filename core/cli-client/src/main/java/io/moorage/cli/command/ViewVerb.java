@@ -6,6 +6,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Invocation;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.protocol.api.ViewApi;
+import java.util.stream.Stream;
 
 /** A command that prints what the master has composed. */
 public abstract class ViewVerb extends AskingVerb {
@@ -37,9 +38,11 @@ public abstract class ViewVerb extends AskingVerb {
         invocation().out().flush();
         if (view.has("failure")) {
             throw new FailedException(
-                    answer.unavailable()
-                            ? ExitCode.UNREACHABLE
-                            : answer.status() == 400 ? ExitCode.USAGE : ExitCode.REFUSED,
+                    Stream.of(ExitCode.USAGE, ExitCode.UNREACHABLE)
+                            .filter(code ->
+                                    code.code() == view.at("/failure/exitCode").asInt())
+                            .findFirst()
+                            .orElse(ExitCode.REFUSED),
                     view.at("/failure/what").asText(),
                     view.at("/failure/why").asText(),
                     view.at("/failure/remedy").asText());

@@ -33,8 +33,6 @@ final class Composition extends Verb {
     private final List<String> warnings = new ArrayList<>();
     private Optional<ViewApi.LogSources> logs = Optional.empty();
 
-    record Result(int status, ViewApi.View view) {}
-
     private Composition(
             Operation<?, ?> view, Function<String, Optional<String>> query, MasterClient master, Invocation output) {
         super(output);
@@ -45,30 +43,24 @@ final class Composition extends Verb {
     }
 
     /** Composes one of {@link #VIEWS}. Blocks. */
-    static Result of(
+    static ViewApi.View of(
             Operation<?, ?> view, Function<String, Optional<String>> query, MasterClient master, InstantSource clock) {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, false, StandardCharsets.UTF_8);
         // A view has no variables and no files.
         var composition = new Composition(
                 view, query, master, new Invocation(out, out, Map.of(), Path.of("/dev/null"), clock, List.of()));
-        int status = 200;
+
         Optional<ViewApi.ViewFailure> failure = Optional.empty();
         try {
             composition.run();
         } catch (FailedException failed) {
-            failure = Optional.of(new ViewApi.ViewFailure(failed.what(), failed.why(), failed.remedy()));
-            status = switch (failed.exitCode()) {
-                case USAGE -> 400;
-                case UNREACHABLE -> 503;
-                case OK, REFUSED -> 422;
-            };
+            failure = Optional.of(
+                    new ViewApi.ViewFailure(failed.exitCode().code(), failed.what(), failed.why(), failed.remedy()));
         }
         out.flush();
-        return new Result(
-                status,
-                new ViewApi.View(
-                        bytes.toString(StandardCharsets.UTF_8), composition.warnings, failure, composition.logs));
+        return new ViewApi.View(
+                bytes.toString(StandardCharsets.UTF_8), composition.warnings, failure, composition.logs);
     }
 
     @Override

@@ -19,7 +19,6 @@ import io.moorage.trust.MasterTransport;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLSocketFactory;
@@ -82,10 +81,10 @@ public final class ViewsModule implements MasterModule, Feature {
                                 name -> Optional.ofNullable(query.get(name)),
                                 MasterClient.through(relay, ownAddress()),
                                 InstantSource.system());
-                        return Map.entry(result.status(), Answers.encode(RecordWriter.write(result.view())));
+                        return Answers.encode(RecordWriter.write(result));
                     }
                 })
-                .onSuccess(response -> Answers.send(context.response(), response.getKey(), response.getValue()))
+                .onSuccess(body -> Answers.send(context.response(), 200, body))
                 .onFailure(context::fail);
     }
 

@@ -32,19 +32,19 @@ class CompositionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "description, 400, The parameter 'id' is missing",
-        "explanation?format=json, 400, The parameter 'id' is missing",
-        "workloads?format=yaml, 400, Expected 'text' or 'json'",
-        "workloads?id=web&kind=service, 400, selects one workload",
-        "workloads?kind=nope, 422, Available kinds: service",
-        "workloads?id=nope, 422, No workload or task has this ID"
+        "description, 2, The parameter 'id' is missing",
+        "explanation?format=json, 2, The parameter 'id' is missing",
+        "workloads?format=yaml, 2, Expected 'text' or 'json'",
+        "workloads?id=web&kind=service, 2, selects one workload",
+        "workloads?kind=nope, 1, Available kinds: service",
+        "workloads?id=nope, 1, No workload or task has this ID"
     })
-    void shouldNameWhatIsWrongWithARequest(String view, int status, String why) throws IOException {
+    void shouldNameWhatIsWrongWithARequest(String view, int exitCode, String why) throws IOException {
         try (var master = FakeViews.master()) {
             var answer = new MasterClient(MasterAddress.parse(master.address(), "test"), "test")
                     .get("/moorage/v1/views/" + view);
 
-            assertThat(answer.status()).isEqualTo(status);
+            assertThat(answer.json().at("/failure/exitCode").asInt()).isEqualTo(exitCode);
             assertThat(answer.json().at("/failure/why").asText()).contains(why);
         }
     }

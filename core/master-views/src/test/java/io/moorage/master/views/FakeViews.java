@@ -26,8 +26,8 @@ final class FakeViews {
                             name -> Optional.ofNullable(query.get(name)).map(List::getFirst),
                             new MasterClient(MasterAddress.parse(master.address(), "test"), "test"),
                             () -> Terminal.NOW);
-                    var body = RecordWriter.write(result.view()).toString().getBytes(StandardCharsets.UTF_8);
-                    exchange.sendResponseHeaders(result.status(), body.length);
+                    var body = RecordWriter.write(result).toString().getBytes(StandardCharsets.UTF_8);
+                    exchange.sendResponseHeaders(200, body.length);
                     exchange.getResponseBody().write(body);
                 }
             });

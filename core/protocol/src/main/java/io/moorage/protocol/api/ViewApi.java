@@ -2,7 +2,6 @@ package io.moorage.protocol.api;
 
 import static io.moorage.protocol.Permission.READ;
 
-import io.moorage.protocol.Content;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
@@ -46,7 +45,7 @@ public final class ViewApi {
 
             List<String> warnings,
 
-            @Field("Present if the view is incomplete. The status is then 400, 422 or 503.")
+            @Field("Present if the command fails, as it does for an unknown ID.")
             Optional<ViewFailure> failure,
 
             @Field("Only in the view `logs`.") Optional<LogSources> logs) {}
@@ -65,7 +64,7 @@ public final class ViewApi {
             @Field("What precedes `stdout` and `stderr` in the paths.")
             String filePrefix) {}
 
-    public record ViewFailure(String what, String why, String remedy) {}
+    public record ViewFailure(int exitCode, String what, String why, String remedy) {}
 
     private ViewApi() {}
 
@@ -74,7 +73,7 @@ public final class ViewApi {
                 .onStandby(StandbyMode.COPY)
                 .with(parameters)
                 .with(FORMAT)
-                .or(422, "The ID is unknown or ambiguous, or a request was refused.", Content.of(View.class))
+                .or(422, "The view needs more memory than this master allows.")
                 .returns(View.class);
     }
 }
