@@ -16,14 +16,14 @@ const post = ({ id }: NamedVolumeDetail, action: string, body: VolumeMoveRequest
 function MoveDialog({ volume, onClose }: DialogProps) {
   const move = async (values: FormData) => {
     const agent = String(values.get('agent')).trim();
-    if (agent && (agent === volume.hostname || `-${volume.agentId}`.endsWith(`-${agent}`))) throw new Error('The volume is already on that agent.');
     await post(volume, 'move', { agent: agent || undefined });
-    toast('The move was requested.');
+    const after = await call<NamedVolumeDetail>('GET', apiPath('named-volumes', volume.id));
+    toast(after.move ? 'The move was requested.' : `The volume is on ${after.hostname}.`);
   };
   return (
     <FormDialog title={`Move ${volume.name}`} submit="Move volume" onSubmit={move} onClose={onClose}>
       <p>Its tasks keep running while the data is copied. They then stop, and start on the other agent.</p>
-      <Field label="Agent" hint="A hostname or ID. Leave empty to let the master choose.">
+      <Field label="Agent" hint="A hostname or ID. Leave empty to let the master choose. Its current agent cancels a move.">
         <input name="agent" />
       </Field>
     </FormDialog>

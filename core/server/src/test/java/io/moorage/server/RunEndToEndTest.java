@@ -256,12 +256,14 @@ class RunEndToEndTest {
 
     @Test
     void shouldExplainThatTheOldInstanceHoldsThePort() throws Exception {
-        run("{id: fixed, cmd: exec sleep 600, cpus: 0.1, requirePorts: true, ports: [31555]}");
+        // Any port chosen in advance could already belong to a task of another test.
+        run("{id: fixed, cmd: exec sleep 600, cpus: 0.1, ports: [0]}");
+        int port = get("/v2/apps/fixed").json().requiredAt("/app/tasks/0/ports/0").asInt();
 
-        Terminal.at(up).run("restart", "/fixed", "--detach");
+        run("{id: fixed, requirePorts: true, ports: [%d]}".formatted(port), "--detach");
         up.await(
                 "the explanation",
-                () -> Terminal.at(up).run("describe", "/fixed").output().contains("old instance holds port 31555"));
+                () -> Terminal.at(up).run("describe", "/fixed").output().contains("old instance holds port " + port));
 
         assertThat(run("{id: fixed, mem: 64}", "--dry-run").errors()).contains("locked");
         assertThat(run("{id: fixed, upgradeStrategy: {minimumHealthCapacity: 0}}", "--force")

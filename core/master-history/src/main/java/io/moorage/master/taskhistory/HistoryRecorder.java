@@ -218,7 +218,8 @@ public final class HistoryRecorder {
                         now,
                         true));
             }
-            update(task.key(), task.latest(), task.status(), now);
+            // A registration says only that a task has ended. The status with the cause and the exit code follows.
+            update(task.key(), task.latest(), task.status().filter(status -> !status.state().terminal()), now);
         }
     }
 

@@ -1,5 +1,9 @@
 package io.moorage.master.taskhistory;
 
+import io.moorage.api.StatusSource;
+import io.moorage.api.ExitStatus;
+import io.moorage.api.StatusUuid;
+import io.moorage.api.TaskStatus;
 import static io.moorage.api.TaskState.TASK_FAILED;
 import static io.moorage.api.TaskState.TASK_FINISHED;
 import static io.moorage.api.TaskState.TASK_RUNNING;
@@ -203,6 +207,28 @@ class TaskHistoryTest {
             assertThat(run.startedAt()).contains(Scene.BEGIN);
             assertThat(run.peak()).contains(new MeasuredAmounts(1, 100));
         });
+    }
+
+    @Test
+    void shouldRecordTheCauseOfATaskThatEndedWithoutAMaster() throws IOException {
+        var task = launch("t");
+        report(task, TASK_RUNNING);
+        restart();
+        scene.advance(Duration.ofSeconds(1));
+
+        agent.holds(framework.id(), task, failure(task, "", Optional.empty(), Optional.empty())).register();
+        assertThat(only().outcome()).isEqualTo("failed");
+        framework.subscribe();
+        var status = failure(task, "Bad input.", Optional.of(new StatusUuid("end")), Optional.of(new ExitStatus.Exited(7)));
+        agent.says(framework.id(), status, TASK_FAILED);
+
+        var end = only().end().orElseThrow();
+        assertThat(end.message()).isEqualTo("Bad input.");
+        assertThat(end.exitCode()).contains(7);
+    }
+
+    private TaskStatus failure(TaskInfo task, String message, Optional<StatusUuid> uuid, Optional<ExitStatus> exit) {
+        return new TaskStatus(task.taskId(), TASK_FAILED, StatusSource.EXECUTOR, Optional.empty(), message, Optional.of(agent.id()), scene.now(), uuid, Optional.empty(), exit);
     }
 
     @Test

@@ -1,5 +1,9 @@
 package io.moorage.master.explain;
 
+import io.moorage.workload.offer.RoleClaim;
+import java.util.Optional;
+import io.moorage.api.machine.MachineLabels;
+import io.moorage.engine.scene.Scene;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
@@ -46,5 +50,18 @@ class AgentSizesTest {
         assertThat(many.shortfall(Resources.of(9, 0, 0)).orElseThrow())
                 .endsWith("and so on for 4995 more.")
                 .hasSizeLessThan(400);
+    }
+
+    @Test
+    void shouldNotJudgeWhileANodePoolMayRentALargerAgent() {
+        var scene = new Scene();
+        scene.agent("harbour").register();
+        var claim = RoleClaim.accepting(Optional.empty(), List.of());
+        assertThat(AgentSizes.of(scene.state(), claim, false)).isPresent();
+
+        scene.framework("pools").labelled(MachineLabels.RENTS, "true").subscribe();
+
+        assertThat(AgentSizes.of(scene.state(), claim, false)).isEmpty();
+        assertThat(AgentSizes.of(scene.state(), claim, true)).isPresent();
     }
 }

@@ -37,6 +37,7 @@ class CompositionTest {
         "workloads?format=yaml, 2, Expected 'text' or 'json'",
         "workloads?id=web&kind=service, 2, selects one workload",
         "workloads?kind=nope, 1, Available kinds: service",
+        "workloads?kind=job, 1, Jobs and workflows run as",
         "workloads?id=nope, 1, No workload or task has this ID"
     })
     void shouldNameWhatIsWrongWithARequest(String view, int exitCode, String why) throws IOException {

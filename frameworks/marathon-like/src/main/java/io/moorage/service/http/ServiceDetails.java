@@ -34,7 +34,7 @@ record ServiceDetails(ServiceEngine engine, ServiceKind.Sources sources, Turn tu
                 .ifPresent(source -> report.detail("imported", "from " + source));
         report.detail(
                 "changed",
-                "%s; instances replaced %s"
+                "%s; task settings changed %s"
                         .formatted(Timestamps.print(app.version()), Timestamps.print(app.configVersion())));
         images(report);
         progress.deploymentSummary().ifPresent(text -> report.detail("deployment", text));

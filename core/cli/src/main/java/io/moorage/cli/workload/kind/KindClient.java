@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.kind;
 
+import io.moorage.workload.format.bundled.BundledFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.SchedulerDescription;
@@ -55,6 +56,12 @@ public record KindClient(MasterClient master, String name, String plugin, String
         }
         if (!incomplete.isEmpty()) {
             throw incomplete.getFirst();
+        }
+        if (!BundledFields.route(Json.object().put("kind", name)).equals(name)) {
+            throw FailedException.refused(
+                    "Cannot select the kind '%s'.".formatted(name),
+                    "Jobs and workflows run as the kind 'batch', or as 'cron' if they have a schedule.",
+                    "Use one of these two.");
         }
         var names = all.stream().map(KindClient::name).collect(Collectors.joining(", "));
         throw FailedException.refused(
