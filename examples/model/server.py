@@ -1,4 +1,4 @@
-"""Reports how similar two sentences are, with a model on ONNX Runtime. See docs/guides/model.md."""
+"""Reports how similar two sentences are, with a model on ONNX Runtime. See docs/workloads/models.md."""
 
 import json
 import os
