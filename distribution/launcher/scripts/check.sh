@@ -97,6 +97,8 @@ run_checks() {
   hash node npm 2>/dev/null || reasons="$reasons  The console's type check needs Node with npm."$'\n'
   forget_classes_with_warnings
   share_analyzers
+  # The first run analyses every file, which takes long enough for the optimizing compiler to pay off.
+  [ -d "$root/$RULES_MODULE/$build_directory" ] || MAVEN_OPTS="-XX:TieredStopAtLevel=4 $MAVEN_OPTS"
   say "moor: running Maven with the JDK in $java_home (log: .build/check.log)."
   maven_incrementally -T2 '-Dtest=io.moorage.architecture.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
     "-Dmoorage.test.excludedGroups=$left_out" test 2>&1 </dev/null | tee "$root/.build/check.log" || code=$?

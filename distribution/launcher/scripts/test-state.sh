@@ -19,7 +19,7 @@ GeneratedReferenceTest ^docs/reference/generated/
 MessagesTest        ^docs/reference/generated/commands[.]md
 ManualLengthTest    ^docs/
 MonitoringTest      ^docs/operate/monitoring[.]md
-GuidesTest          ^docs/guides/
+ManualExamplesTest  ^docs/
 FirstClusterTest    ^docs/start/first-cluster[.]md
 DocumentedDefinitionsTest .
 ShippedDefinitionsTest .

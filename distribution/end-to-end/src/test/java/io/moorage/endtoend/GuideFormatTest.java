@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Shows that {@link GuidesTest} can fail. */
+/** Shows that {@link ManualExamplesTest} can fail. */
 class GuideFormatTest {
     @ParameterizedTest
     @CsvSource({

@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class ManualLengthTest {
-    private static final long WORDS_MAX = 60_000;
+    private static final long WORDS_MAX = 30_000;
     private static final Path DOCS = Path.of("../../docs");
     private static final Pattern WRITTEN_PAGE =
-            Pattern.compile("(?!reference/generated/)(start|guides|workloads|operate|extend|reference)/.*\\.md");
+            Pattern.compile("(?!reference/generated/)(start|workloads|operate|extend|reference)/.*\\.md");
     private static final Pattern WORD = Pattern.compile("\\S+");
 
     @Test
