@@ -1,4 +1,4 @@
-/** Connects a terminal to the exec WebSocket. docs/workloads/logs.md describes the protocol. */
+/** Connects a terminal to the exec WebSocket. core/link/README.md describes the protocol. */
 import type { Terminal } from '@xterm/xterm';
 
 const FRAME = { stdin: 0, stdout: 1, stderr: 2, exit: 3, resize: 4, ack: 5, started: 6, error: 7, heartbeat: 8 };

@@ -70,7 +70,7 @@ public final class TaskApi {
                     "/exec", OWN_CREDENTIAL, "Connect to an exec session")
             .onStandby(TUNNEL)
             .with(Parameter.text("ticket", "").required())
-            .returns(101, "A WebSocket with the protocol of docs/workloads/logs.md.");
+            .returns(101, "A WebSocket with the protocol that core/link/README.md describes.");
 
     public static final Operation<Empty, TaskUsageList> LIST_TASK_USAGE = Operation.get(
                     "/usage/tasks", READ, "List the measured resource usage of tasks")

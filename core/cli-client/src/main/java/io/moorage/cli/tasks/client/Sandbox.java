@@ -38,7 +38,7 @@ public record Sandbox(
     private static final Duration OUTAGE_MAX = Duration.ofMinutes(2);
 
     private static final String REMEDY =
-            "Sandboxes are deleted some time after their tasks finish; only an archive keeps logs and outputs longer. List tasks with 'moor ps --tasks' or 'moor ps --history'.";
+            "A task that is still starting has no files yet, and 'moor logs -f' waits for it. Some time after a task ends, only its logs and outputs remain. List tasks with 'moor ps --tasks' or 'moor ps --history'.";
 
     public Sandbox(MasterClient master, String frameworkId, String taskId, Optional<String> agentId) {
         this(master, frameworkId, taskId, agentId, "");
