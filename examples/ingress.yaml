@@ -11,8 +11,6 @@
 #
 #   moor token create ingress --renewing ingress | moor secret set credential --role ingress
 #
-# With tenants, first read "With tenants" in docs/workloads/networking.md.
-#
 # If teams share the cluster, the launch policy must let it run as root, and grant each team its host names:
 #   {"roles": {"ingress": {"users": ["root"]}, "shop": {"proxy_hosts": ["shop.example.org"]}},
 #    "protect_services": {"ingress_roles": ["ingress"]}}
@@ -22,7 +20,7 @@ kind: service
 id: ingress
 role: ingress
 user: root # for ports 80 and 443
-instances: 1 # for more, see "Several instances" in docs/workloads/networking.md
+instances: 1
 constraints: [[ingress, IS, "true"], [hostname, UNIQUE]]
 cpus: 1
 mem: 1GiB

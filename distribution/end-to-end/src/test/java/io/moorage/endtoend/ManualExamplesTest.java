@@ -31,7 +31,7 @@ class ManualExamplesTest {
 
     /** Other classes follow these pages, which need several hosts, a build or another program. */
     private static final Pattern TESTED_ELSEWHERE = Pattern.compile(
-            "start/(install|first-cluster)|workloads/spark|operate/(setup|upgrades)|extend/(your-first-.*|schedulers|.*-extensions|mesos-frameworks)");
+            "start/(install|first-cluster)|workloads/spark|operate/(setup|upgrades)|extend/(your-first-.*|operators|schedulers|.*-extensions)");
 
     private static final Pattern WITHOUT_EXAMPLE =
             Pattern.compile("start/console|operate/checklist|reference/(limits|testing|performance)");

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 
-/** An operator whose function is a program in any language. docs/extend/operators.md describes the protocol. */
+/** An operator whose function is a program in any language. The README of this module describes the protocol. */
 @Internal
 public final class ProgramOperator implements SchedulerFactory {
     private static final Duration DELAY_MAX = Duration.ofDays(366);

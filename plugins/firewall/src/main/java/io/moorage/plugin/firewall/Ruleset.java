@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The nftables script for the tasks of one agent; see docs/contributing/adr/0023-protected-ports.md.
+ * The nftables script for the tasks of one agent; see docs/contributing/design/networking.md.
  *
  * <p>A SYN's acknowledgment number has no meaning in TCP, and only a privileged process can choose it. The sending host
  * writes the user ID there, which is the <em>tag</em>, and the receiving host compares it with the port's user.
