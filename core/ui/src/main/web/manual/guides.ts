@@ -23,7 +23,7 @@ const BY_TYPE: Record<Problem['type'], string> = {
   master: '#/manual/operate/recovery',
   restore: '#/manual/operate/recovery?section=the-hold',
   backup: '#/manual/operate/recovery?section=back-up',
-  storage: '#/manual/operate/history?section=archive',
+  storage: '#/manual/operate/history?section=the-store',
   plugin: '#/manual/operate/monitoring?section=mooragepluginfailed',
   framework: '#/manual/operate/monitoring?section=moorageframeworkdisconnected',
 };

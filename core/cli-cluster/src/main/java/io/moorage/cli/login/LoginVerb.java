@@ -56,7 +56,7 @@ public final class LoginVerb extends AskingVerb {
             throw FailedException.refused(
                     FAILURE,
                     "The master at %s has no single sign-on.".formatted(master.address()),
-                    "Ask an operator for a token, or start the masters with --oidc-issuer.");
+                    "Ask an operator for a token, or to set up single sign-on (docs/operate/access.md).");
         }
         var request = ApiRequest.of(LoginApi.FINISH_LOGIN).with(authorize(master));
         save(master, request.read(orFail(sendToLeader(master, request))));
