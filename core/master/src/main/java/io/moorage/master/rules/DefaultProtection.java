@@ -18,8 +18,7 @@ final class DefaultProtection {
 
     private DefaultProtection() {}
 
-    /** @param hadAgents whether the cluster had agents when this master began to lead; without any, no work has run */
-    static void addTo(RuleChanges changes, Decided decided, List<FlagFiles.Flag> flags, boolean hadAgents) {
+    static void addTo(RuleChanges changes, Decided decided, List<FlagFiles.Flag> flags, boolean teamsWork) {
         var stored = changes.file(RuleKind.LAUNCH_POLICY)
                 .or(() -> Optional.ofNullable(decided.rules().files().get(RuleKind.LAUNCH_POLICY.key())));
         var flag = flags.stream()
@@ -30,7 +29,7 @@ final class DefaultProtection {
                 .orElse("{}");
         // The time stays, so that an edit of a flag's file still counts as newer.
         var writtenAt = stored.map(file -> file.writtenAt()).orElse(Instant.EPOCH);
-        RuleMerge.decidingProtection(text, !(hadAgents && hasTeams(decided)))
+        RuleMerge.decidingProtection(text, !teamsWork)
                 .ifPresent(policy -> changes.add(
                         policy,
                         stored.map(file -> file.source()).orElse(SOURCE),
@@ -38,7 +37,7 @@ final class DefaultProtection {
                         writtenAt));
     }
 
-    private static boolean hasTeams(Decided decided) {
+    static boolean hasTeams(Decided decided) {
         return decided.frameworks().values().stream()
                 .filter(framework -> framework.tornDownAt().isEmpty())
                 .flatMap(framework -> framework.info().roles().stream())

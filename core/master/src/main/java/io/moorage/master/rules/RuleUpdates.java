@@ -43,13 +43,15 @@ public final class RuleUpdates {
     /** What the flags and defaults were last compared with, without finding anything to store. */
     private volatile Optional<Compared> compared = Optional.empty();
 
-    private volatile boolean hadAgents;
+    private volatile TermStart start = new TermStart(-1, false, false);
 
-    // Only the loop uses these.
-    private long term = -1;
+    // Only the loop uses this.
     private ClusterRules seen = ClusterRules.NONE;
 
     private record Compared(long version, boolean secureDefaults) {}
+
+    /** Without agents, no work has run. The teams are noted early, because a plugin that restarts lacks its roles for a moment. */
+    private record TermStart(long term, boolean hadAgents, boolean hadTeams) {}
 
     public RuleUpdates(
             MasterContext master,
@@ -66,9 +68,8 @@ public final class RuleUpdates {
     /** Called on the loop after each turn. */
     public void released(Epoch epoch, Decided decided) {
         var rules = decided.rules();
-        if (epoch.term() != term) {
-            term = epoch.term();
-            hadAgents = !decided.agents().isEmpty();
+        if (epoch.term() != start.term()) {
+            start = new TermStart(epoch.term(), !decided.agents().isEmpty(), DefaultProtection.hasTeams(decided));
             untold.clear(); // Plugins declare their workloads when they start.
             inBackground(() -> {
                 storeEdits();
@@ -115,6 +116,11 @@ public final class RuleUpdates {
 
     private void storeEdits() {
         var published = master.loop().published();
+        var known = start;
+        // The loop publishes its first turn before it reports it here, and the default depends on that turn.
+        if (published.epoch().filter(epoch -> epoch.term() == known.term()).isEmpty()) {
+            return;
+        }
         var stored = published.state().decided().rules();
         var changes = new RuleChanges(master.authority().rules()::encode);
         var byPasswords = flags.atStart().stream()
@@ -122,7 +128,9 @@ public final class RuleUpdates {
         byPasswords.getOrDefault(false, List.of()).forEach(flag -> add(changes, flag, stored));
         boolean secureDefaults = master.authority().hasSecureDefaults();
         if (secureDefaults) {
-            DefaultProtection.addTo(changes, published.state().decided(), flags.atStart(), hadAgents);
+            var decided = published.state().decided();
+            boolean teamsWork = known.hadAgents() && (known.hadTeams() || DefaultProtection.hasTeams(decided));
+            DefaultProtection.addTo(changes, decided, flags.atStart(), teamsWork);
         }
         // Hashing can take minutes, for which the other files must not wait.
         if (changes.kinds().isEmpty()) {
