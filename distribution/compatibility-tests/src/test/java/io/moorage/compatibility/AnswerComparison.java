@@ -55,7 +55,7 @@ final class AnswerComparison {
         assertThat(rejected).hasSizeBetween(submissions.size() / 10, submissions.size() * 2 / 3);
     }
 
-    /** The one break that the changelog lists for these formats: each run of such a job lost what it wrote. */
+    /** A break that the changelog lists: each run of such a job lost what it wrote. */
     private static boolean losesData(GeneratedDefinitions.Submission submission) {
         return submission.url().contains("scheduler")
                 && submission

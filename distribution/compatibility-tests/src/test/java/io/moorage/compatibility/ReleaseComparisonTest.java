@@ -69,6 +69,8 @@ class ReleaseComparisonTest {
     void shouldAcceptAndReturnWhatTheReleaseDoes() throws Exception {
         old.stopAgent();
         current.stopAgent();
+        // The changelog's step for definitions that request a resource that no agent has.
+        current.client(CURRENT, "resource", "set", "licenses", "1");
 
         AnswerComparison.assertSame(old, current);
     }
