@@ -258,7 +258,8 @@ class RunEndToEndTest {
     void shouldExplainThatTheOldInstanceHoldsThePort() throws Exception {
         // Any port chosen in advance could already belong to a task of another test.
         run("{id: fixed, cmd: exec sleep 600, cpus: 0.1, ports: [0]}");
-        int port = get("/v2/apps/fixed").json().requiredAt("/app/tasks/0/ports/0").asInt();
+        int port =
+                get("/v2/apps/fixed").json().requiredAt("/app/tasks/0/ports/0").asInt();
 
         run("{id: fixed, requirePorts: true, ports: [%d]}".formatted(port), "--detach");
         up.await(

@@ -1,14 +1,14 @@
 package io.moorage.endtoend;
 
-import java.util.regex.Pattern;
-import java.util.Set;
-import java.util.List;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,7 +160,10 @@ class ManualExamplesTest {
                     .filter(name -> name.matches("(?!contributing/)\\w+/.*\\.md"))
                     .map(name -> name.replaceFirst("\\.md$", ""))
                     .filter(page -> !named.contains(page))
-                    .filter(TESTED_ELSEWHERE.asMatchPredicate().or(WITHOUT_EXAMPLE.asMatchPredicate()).negate())
+                    .filter(TESTED_ELSEWHERE
+                            .asMatchPredicate()
+                            .or(WITHOUT_EXAMPLE.asMatchPredicate())
+                            .negate())
                     .sorted()
                     .toList();
         }

@@ -219,7 +219,11 @@ public final class HistoryRecorder {
                         true));
             }
             // A registration says only that a task has ended. The status with the cause and the exit code follows.
-            update(task.key(), task.latest(), task.status().filter(status -> !status.state().terminal()), now);
+            update(
+                    task.key(),
+                    task.latest(),
+                    task.status().filter(status -> !status.state().terminal()),
+                    now);
         }
     }
 

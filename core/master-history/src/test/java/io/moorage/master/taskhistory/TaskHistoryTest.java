@@ -1,24 +1,24 @@
 package io.moorage.master.taskhistory;
 
-import io.moorage.api.StatusSource;
-import io.moorage.api.ExitStatus;
-import io.moorage.api.StatusUuid;
-import io.moorage.api.TaskStatus;
 import static io.moorage.api.TaskState.TASK_FAILED;
 import static io.moorage.api.TaskState.TASK_FINISHED;
 import static io.moorage.api.TaskState.TASK_RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.StatusSource;
+import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
 import io.moorage.api.TaskSubmission;
 import io.moorage.api.TaskUsage;
 import io.moorage.api.Value;
@@ -216,10 +216,12 @@ class TaskHistoryTest {
         restart();
         scene.advance(Duration.ofSeconds(1));
 
-        agent.holds(framework.id(), task, failure(task, "", Optional.empty(), Optional.empty())).register();
+        agent.holds(framework.id(), task, failure(task, "", Optional.empty(), Optional.empty()))
+                .register();
         assertThat(only().outcome()).isEqualTo("failed");
         framework.subscribe();
-        var status = failure(task, "Bad input.", Optional.of(new StatusUuid("end")), Optional.of(new ExitStatus.Exited(7)));
+        var status =
+                failure(task, "Bad input.", Optional.of(new StatusUuid("end")), Optional.of(new ExitStatus.Exited(7)));
         agent.says(framework.id(), status, TASK_FAILED);
 
         var end = only().end().orElseThrow();
@@ -228,7 +230,17 @@ class TaskHistoryTest {
     }
 
     private TaskStatus failure(TaskInfo task, String message, Optional<StatusUuid> uuid, Optional<ExitStatus> exit) {
-        return new TaskStatus(task.taskId(), TASK_FAILED, StatusSource.EXECUTOR, Optional.empty(), message, Optional.of(agent.id()), scene.now(), uuid, Optional.empty(), exit);
+        return new TaskStatus(
+                task.taskId(),
+                TASK_FAILED,
+                StatusSource.EXECUTOR,
+                Optional.empty(),
+                message,
+                Optional.of(agent.id()),
+                scene.now(),
+                uuid,
+                Optional.empty(),
+                exit);
     }
 
     @Test

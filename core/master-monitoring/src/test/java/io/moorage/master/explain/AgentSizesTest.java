@@ -1,16 +1,16 @@
 package io.moorage.master.explain;
 
-import io.moorage.workload.offer.RoleClaim;
-import java.util.Optional;
-import io.moorage.api.machine.MachineLabels;
-import io.moorage.engine.scene.Scene;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.machine.MachineLabels;
+import io.moorage.engine.scene.Scene;
+import io.moorage.workload.offer.RoleClaim;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AgentSizesTest {

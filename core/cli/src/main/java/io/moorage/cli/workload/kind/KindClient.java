@@ -1,6 +1,5 @@
 package io.moorage.cli.workload.kind;
 
-import io.moorage.workload.format.bundled.BundledFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.SchedulerDescription;
@@ -11,6 +10,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.LossConfirmation;
 import io.moorage.cli.command.Verb;
+import io.moorage.workload.format.bundled.BundledFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
