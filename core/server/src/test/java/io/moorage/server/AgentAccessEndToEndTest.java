@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The master's tokens at the port of an agent, where both are asked who comes. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
-@Tag("system")
+@Tag("gate")
 class AgentAccessEndToEndTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private LocalCluster up;

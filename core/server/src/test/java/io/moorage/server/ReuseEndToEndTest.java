@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Arrays with {@code reuse} on a real master and agent. */
-@Tag("system")
+@Tag("gate")
 class ReuseEndToEndTest {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The store of masters without a flag for one, with real processes. */
 @EnabledOnOs(OS.LINUX)
+@Tag("gate")
 @Tag("restic")
 @Timeout(600)
 class DefaultStoreTest {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs the Python client with pip, and runs its own tests against a cluster with TLS. */
-@Tag("system")
+@Tag("gate")
 @Tag("python")
 class PythonPackageTest {
     private static final Path PROJECT = AuthorShell.ROOT.resolve("distribution/python");

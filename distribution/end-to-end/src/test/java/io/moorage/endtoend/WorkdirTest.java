@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Local directories, standard input and ports on one {@code moor up}. */
-@Tag("system")
+@Tag("gate")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WorkdirTest {
     @RegisterExtension

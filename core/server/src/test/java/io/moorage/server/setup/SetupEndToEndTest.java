@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Joins hosts to a master that {@code moor setup} has configured. */
-@Tag("system")
+@Tag("gate")
 class SetupEndToEndTest {
     @TempDir
     private static Path directory;
