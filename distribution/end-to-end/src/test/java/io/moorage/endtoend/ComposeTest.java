@@ -108,7 +108,7 @@ class ComposeTest {
 
         var output = team.output(RUN + "site/docker-compose.yml");
 
-        assertThat(output).containsSubsequence("/site/file-server", "batch:site-check", "/site/last");
+        assertThat(output).containsSubsequence("/site/file-server", "job:site-check", "/site/last");
         team.await("moor exec /site/last -- /bin/busybox wget -qO- file_server:7000/40", "page 40");
         assertThat(team.output(RUN + "site/docker-compose.yml"))
                 .contains("/site/file-server is unchanged", "/site/last is unchanged");

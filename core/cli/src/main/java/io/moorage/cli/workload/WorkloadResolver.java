@@ -84,8 +84,8 @@ public final class WorkloadResolver {
     /** Returns the report for {@code KIND:ID}, or else those of all workloads that have this full ID. */
     public List<WorkloadReport> reports(List<KindClient> served, String text, Consumer<FailedException> unavailable) {
         var named = served.stream()
-                .filter(kind -> text.startsWith(kind.reference("")))
-                .flatMap(kind -> report(kind, text.substring(kind.reference("").length()), unavailable))
+                .filter(kind -> kind.isNamedIn(text))
+                .flatMap(kind -> report(kind, text.substring(text.indexOf(':') + 1), unavailable))
                 .map(WorkloadReport::qualified)
                 .toList();
         // The route ignores a leading slash, but '/web' must not match the ID 'web'.
@@ -126,9 +126,15 @@ public final class WorkloadResolver {
         if (!unavailable.isEmpty() && matches.isEmpty()) {
             throw unavailable.getFirst();
         }
-        listReports(id.startsWith("/") ? List.of() : served).stream()
-                .filter(report -> report.id().endsWith("/" + id))
-                .forEach(report -> matches.add(report.client().get(report.id())));
+        // The lists omit a workflow's steps, which are named WORKFLOW--STEP.
+        int step = id.indexOf("--");
+        for (var report : listReports(id.startsWith("/") ? List.of() : served)) {
+            if (report.id().endsWith("/" + id)) {
+                matches.add(report.client().get(report.id()));
+            } else if (step > 0 && report.id().endsWith("/" + id.substring(0, step))) {
+                report.client().find(report.id() + id.substring(step)).ifPresent(matches::add);
+            }
+        }
         return matches;
     }
 
@@ -148,7 +154,7 @@ public final class WorkloadResolver {
     public FailedException unknown(String id) {
         int colon = id.indexOf(':');
         var served = Listing.orEmpty(() -> KindClient.all(master, loading -> {}), ignored -> {});
-        if (served.stream().anyMatch(kind -> id.startsWith(kind.reference("")))) {
+        if (served.stream().anyMatch(kind -> kind.isNamedIn(id))) {
             return FailedException.refused(
                     "'%s' not found.".formatted(id),
                     "No workload of the kind '%s' has the full ID '%s'."

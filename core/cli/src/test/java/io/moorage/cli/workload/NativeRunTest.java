@@ -114,6 +114,30 @@ class NativeRunTest {
     }
 
     @Test
+    void shouldNameAJobAsItsFileDoesAndAcceptThatName() throws IOException {
+        master.answer("PUT batch", 201, "{'created': true, 'changed': true}")
+                .answer("GET " + FormatMaster.ROOT, 200, "{'kinds': [{'name': 'batch'}, {'name': 'cron'}]}")
+                .answer("GET cron/nightly", 200, "{'id': 'nightly'}")
+                .answer("DELETE cron/nightly", 200, "{}");
+        var file = master.write("a.yaml", "{moorage: 1, kind: job, id: j, command: work}");
+
+        assertThat(master.moor("run", file, "--detach").output()).startsWith("Created job:j.");
+        assertThat(master.moor("rm", "job:nightly").errors()).isEmpty();
+        assertThat(master.writes()).containsExactly("PUT batch", "DELETE cron/nightly");
+    }
+
+    @Test
+    void shouldAcceptAStepOfAnAbbreviatedWorkflow() {
+        master.answer("GET " + FormatMaster.ROOT, 200, "{'kinds': [{'name': 'batch'}]}")
+                .answer("GET batch", 200, "{'workloads': [{'id': 'ml/tune'}]}")
+                .answer("GET batch/ml/tune--pick", 200, "{'id': 'ml/tune--pick'}")
+                .answer("DELETE batch/ml/tune--pick", 200, "{}");
+
+        assertThat(master.moor("rm", "tune--pick").errors()).isEmpty();
+        assertThat(master.writes()).containsExactly("DELETE batch/ml/tune--pick");
+    }
+
+    @Test
     void shouldReportAStepThatCanNeverFit() throws IOException {
         master.answer(
                 "PUT batch", 200, "{'changed': true, 'after': {'steps': {'big': {'cpus': 0.1, 'mem': '9000GiB'}}}}");

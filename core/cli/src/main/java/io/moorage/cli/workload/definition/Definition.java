@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.prepare.PreparedTasks;
 import io.moorage.workload.spec.SharedFields;
 import java.util.List;
@@ -75,6 +76,11 @@ public record Definition(
     public String id() {
         var id = json.path(idField).asText("");
         return has(Trait.PATH_ID) && !id.startsWith("/") ? "/" + id : id;
+    }
+
+    /** Returns {@code KIND:ID} with the kind that the file names, which for a job or workflow is not that of its route. */
+    public String reference(String id) {
+        return (BundledFields.route(json).equals(kindName) ? json.path("kind").asText() : kindName) + ":" + id;
     }
 
     public List<String> prerequisites() {

@@ -79,6 +79,13 @@ public record KindClient(MasterClient master, String name, String plugin, String
         return name + ":" + id;
     }
 
+    /** Returns whether {@code KIND:ID} names this kind, or a kind of definition that runs as this one. */
+    public boolean isNamedIn(String reference) {
+        var named = Json.object().put("kind", reference.substring(0, Math.max(0, reference.indexOf(':'))));
+        return BundledFields.route(named).equals(name)
+                || BundledFields.route(named.put("schedule", "")).equals(name);
+    }
+
     public List<WorkloadReport> list() {
         var answer = master.get(path("")).orFail("Cannot list the workloads of kind '%s'.".formatted(name), REMEDY);
         return Json.elements(answer.json().path("workloads")).stream()

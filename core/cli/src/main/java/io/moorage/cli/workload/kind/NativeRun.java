@@ -269,7 +269,7 @@ public final class NativeRun implements Submission {
     }
 
     private String reference() {
-        return kind.reference(id());
+        return definition.reference(id());
     }
 
     /** Returns the ID as the master spells it, once the definition has been validated or submitted. */

@@ -36,7 +36,7 @@ public final class PartResults {
      */
     public record Part(Definition definition, String id) {
         public String reference() {
-            return definition.kindName() + ":" + id;
+            return definition.reference(id);
         }
 
         /** Returns the reference as the master spells it. */
