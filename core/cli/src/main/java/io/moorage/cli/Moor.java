@@ -71,6 +71,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import picocli.CommandLine;
@@ -187,7 +188,12 @@ public final class Moor {
     private static CommandLine commandLine(Invocation invocation, String asked, boolean kind) {
         var line = new CommandLine(new Moor());
         if (kind) {
-            line.addSubcommand(asked, new ActionVerb(invocation, asked, () -> unknownCommand(asked)));
+            line.addSubcommand(
+                    asked,
+                    new ActionVerb(
+                            invocation,
+                            asked,
+                            () -> VERBS.containsKey(asked) ? Optional.empty() : Optional.of(unknownCommand(asked))));
         } else if (isInstalled(asked) && !asked.equals("help")) {
             line.addSubcommand(asked, command(asked, invocation));
         } else {

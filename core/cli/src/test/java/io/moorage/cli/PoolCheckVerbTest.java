@@ -128,6 +128,17 @@ class PoolCheckVerbTest {
         assertThat(master.requests()).noneMatch(request -> request.contains("dryRun=false"));
     }
 
+    @Test
+    void shouldLeaveOtherActionsToTheKindAndListThem() {
+        var terminal = Terminal.at(master, home);
+        master.answerNow("GET " + KINDS, 200, "{\"kinds\":[]}");
+
+        assertThat(terminal.run("help", "pool").output()).contains("pause ID", "resume ID", "terminate-unknown ID");
+        for (var line : new String[] {"pool", "pool pause", "pool pause burst"}) {
+            assertThat(terminal.run(line.split(" ")).errors()).startsWith("moor: Unknown kind 'pool'.");
+        }
+    }
+
     private Terminal.Result check(String... flags) {
         return Terminal.at(master, home)
                 .run(Stream.concat(Stream.of("pool", "check", file.toString()), Stream.of(flags))

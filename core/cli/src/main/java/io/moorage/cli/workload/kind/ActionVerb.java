@@ -36,7 +36,7 @@ public final class ActionVerb extends AskingVerb {
     private static final int LISTED_MAX = 10;
 
     private final String kindName;
-    private final Supplier<FailedException> unknownCommand;
+    private final Supplier<Optional<FailedException>> unknownCommand;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION")
     private Optional<String> action = Optional.empty();
@@ -59,8 +59,8 @@ public final class ActionVerb extends AskingVerb {
 
     private Optional<Integer> sessionExitCode = Optional.empty();
 
-    /** @param unknownCommand the error if no master knows the kind */
-    public ActionVerb(Invocation invocation, String kindName, Supplier<FailedException> unknownCommand) {
+    /** @param unknownCommand the error if no master knows the kind, or empty if a command has its name */
+    public ActionVerb(Invocation invocation, String kindName, Supplier<Optional<FailedException>> unknownCommand) {
         super(invocation);
         this.kindName = kindName;
         this.unknownCommand = unknownCommand;
@@ -154,7 +154,7 @@ public final class ActionVerb extends AskingVerb {
         try {
             return KindClient.named(master(), kindName);
         } catch (FailedException failed) {
-            var unknown = unknownCommand.get();
+            var unknown = unknownCommand.get().orElseThrow(() -> failed);
             throw id.isEmpty()
                     ? unknown
                     : FailedException.usage(

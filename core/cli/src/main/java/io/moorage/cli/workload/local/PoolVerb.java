@@ -18,8 +18,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "pool",
-        description = "Prove the definition of a node pool by renting one machine, which the provider bills.",
+        description = "Check the definition of a node pool, or act on a running pool.",
         footer = {
+            "",
+            "check FILE              rent one machine, which the provider bills",
+            "pause ID, resume ID     stop or continue renting and returning machines",
+            "terminate-unknown ID    terminate the pool's tagged machines that have not joined this cluster",
             "",
             "The check waits for the machine to join, runs a task on it, connects to that task from",
             "another agent, and returns the machine. It names the step that failed, with the",
@@ -32,7 +36,7 @@ public final class PoolVerb extends AskingVerb {
         check
     }
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "check")
+    @Parameters(index = "0", paramLabel = "ACTION", description = "check, or an action below")
     private Action action = Action.check;
 
     @Parameters(index = "1", paramLabel = "FILE", description = "the pool's JSON or YAML file, or - for standard input")
@@ -74,8 +78,8 @@ public final class PoolVerb extends AskingVerb {
                 .withObjectProperty("complete");
     }
 
-    /** Returns whether a command line starts with this command's name, but names one of the kind's actions. */
+    /** Returns whether a command line starts with this command's name, but lists or names the kind's actions. */
     public static boolean leavesToKind(String... args) {
-        return args[0].equals("pool") && args.length > 2 && args[1].matches("(?!check$)[a-z][a-z-]*");
+        return args[0].equals("pool") && (args.length == 1 || args[1].matches("(?!check$)[a-z][a-z-]*"));
     }
 }
