@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** One report or {@code --apply}. It reads every source completely, and never writes to one. */
 record ImportRun(AskingVerb verb, Optional<Api> mesos, Optional<Api> marathon, Optional<Api> chronos) {
@@ -48,9 +47,25 @@ record ImportRun(AskingVerb verb, Optional<Api> mesos, Optional<Api> marathon, O
             verb.say((Object) ("\n" + new ImportReport(failed).text()));
         }
         verb.say("Applied. %s".formatted(applied.summary()));
+        warnOfFirewall(applied.items());
         verb.say("Move each workload with 'moor import cutover ID'.");
         verb.answer(applied.json(true));
         return failed.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    /** A cutover cannot notice that the firewall drops the traffic, because health checks pass it. */
+    private void warnOfFirewall(List<Item> items) {
+        items.stream()
+                .filter(item -> item.kind().equals("app") || item.kind().equals("pod"))
+                .map(Item::id)
+                .filter(id -> verb.master()
+                        .get(MasterClient.path("/v2/discovery/apps", id))
+                        .json()
+                        .has("protection"))
+                .findFirst()
+                .ifPresent(id -> verb.warn(
+                        "The firewall closes services such as '%s' to your load balancers and to the tasks on Mesos. Admit them before a cutover; see docs/start/from-mesos.md#move-the-workloads."
+                                .formatted(id)));
     }
 
     private List<Item> plan(Inventory old, MasterClient master) {
@@ -72,7 +87,7 @@ record ImportRun(AskingVerb verb, Optional<Api> mesos, Optional<Api> marathon, O
         chronos.ifPresent(source -> items.addAll(workloads.jobs(source.address())));
         // A caller who may not list secrets sees all of them as missing.
         var secrets = master.send(ApiRequest.of(SecretApi.LIST_SECRETS)).json().path("secrets");
-        items.addAll(workloads.secrets(Set.copyOf(secrets.findValuesAsText("name"))));
+        items.addAll(workloads.secrets(secrets));
         items.addAll(roles.frameworks());
         return items;
     }

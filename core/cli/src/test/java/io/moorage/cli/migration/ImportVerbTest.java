@@ -66,6 +66,23 @@ class ImportVerbTest {
     }
 
     @Test
+    void shouldWarnIfTheFirewallClosesAnImportedService() throws IOException {
+        try (var master = new FakeMaster()
+                .answerNow("GET /v2/info", 200, "{\"version\": \"1.10\"}")
+                .answer("GET /v2/groups", 200, "{\"id\": \"/\", \"groups\": []}")
+                .answer("POST /v2/definition", 200, "{}")
+                .answer("GET /v2/discovery/apps/shop/web", 200, "{}")
+                .answer("GET /v2/discovery/apps/shop/web", 200, "{\"protection\": {}}")) {
+            var terminal = Terminal.at(master, home);
+
+            assertThat(terminal.run("import", "--apply", "--marathon", SITE).errors())
+                    .isEmpty();
+            assertThat(terminal.run("import", "--apply", "--marathon", SITE).errors())
+                    .contains("The firewall closes services such as '/shop/web'");
+        }
+    }
+
+    @Test
     void shouldSendCredentialsOnlyToAnAddressFromTheCommandLine() throws IOException {
         try (var master = new FakeMaster();
                 var chronos = new FakeMaster()) {

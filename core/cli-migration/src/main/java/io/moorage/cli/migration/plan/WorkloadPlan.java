@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -156,24 +155,40 @@ public record WorkloadPlan(Inventory old, Inventory here) {
                 : item.with(Status.UPDATE).noting(List.of("It changed there after the import."));
     }
 
-    /** Lists the secrets that definitions use and this cluster lacks. No API returns their values. */
-    public List<Item> secrets(Set<String> stored) {
-        var users = new TreeMap<String, SortedSet<String>>();
+    /** Lists the secrets that definitions use and their roles lack in this cluster. No API returns their values. */
+    public List<Item> secrets(JsonNode stored) {
+        var users = new TreeMap<Secret, SortedSet<String>>(
+                Comparator.comparing(Secret::name).thenComparing(Secret::role));
         Stream.concat(
-                        ServiceSpec.all(old).stream().map(ServiceSpec::json),
+                        ServiceSpec.all(old).stream()
+                                .map(spec -> withRole(spec.json().deepCopy())),
                         old.get(Inventory.JOBS).valueStream())
                 .forEach(definition -> definition.path("secrets").findValuesAsText("source").stream()
-                        .filter(name -> !stored.contains(name) && !stored.contains(name.replaceFirst("^/", "")))
-                        .forEach(name -> users.computeIfAbsent(name, absent -> new TreeSet<>())
+                        .map(name -> new Secret(name, definition.path("role").asText("*")))
+                        .filter(secret -> stored.valueStream().noneMatch(secret::is))
+                        .forEach(secret -> users.computeIfAbsent(secret, absent -> new TreeSet<>())
                                 .add(definition
                                         .path(definition.has("id") ? "id" : "name")
                                         .asText())));
         return users.entrySet().stream()
                 .map(secret -> Item.of(
                         "secret",
-                        secret.getKey(),
+                        secret.getKey().name(),
                         Status.MANUAL,
-                        "Set it with 'moor secret set'. Used by %s.".formatted(String.join(", ", secret.getValue()))))
+                        "Set it with '%s'. Used by %s."
+                                .formatted(secret.getKey().command(), String.join(", ", secret.getValue()))))
                 .toList();
+    }
+
+    private record Secret(String name, String role) {
+        /** A workload without a role gets that of the importing token, so the secret of any role may be the right one. */
+        boolean is(JsonNode stored) {
+            return stored.path("name").asText().equals(name.replaceFirst("^/", ""))
+                    && (role.equals("*") || stored.path("role").asText().equals(role));
+        }
+
+        String command() {
+            return "moor secret set " + name + (role.equals("*") ? "" : " --role " + role);
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.cli.Terminal;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.migration.plan.Item.Change;
 import io.moorage.cli.migration.plan.Item.Status;
 import io.moorage.cli.migration.source.Inventory;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -169,13 +169,24 @@ class PlanTest {
     }
 
     @Test
+    void shouldListASecretUntilTheRoleOfItsUsersHasIt() {
+        var stored = Json.object().putArray("secrets");
+        stored.addObject().put("name", "shop/key").put("role", "*");
+        var missing = new WorkloadPlan(old, here).secrets(stored);
+
+        assertThat(lines(missing)).containsExactly("manual secret shop/key");
+        assertThat(missing.getFirst().notes())
+                .containsExactly("Set it with 'moor secret set shop/key --role shop'. Used by /shop/web.");
+        stored.addObject().put("name", "shop/key").put("role", "shop");
+        assertThat(new WorkloadPlan(old, here).secrets(stored)).isEmpty();
+    }
+
+    @Test
     void shouldListWhatNeedsAHand() {
         assertThat(lines(new RolePlan(old, here).frameworks()))
                 .singleElement()
                 .asString()
                 .contains("kafka");
-        assertThat(lines(new WorkloadPlan(old, here).secrets(Set.of()))).containsExactly("manual secret shop/key");
-        assertThat(new WorkloadPlan(old, here).secrets(Set.of("shop/key"))).isEmpty();
         assertThat(lines(new HostPlan(old, here).maintenance(Terminal.NOW)))
                 .containsExactly("create maintenance node2", "skipped maintenance node1");
     }
