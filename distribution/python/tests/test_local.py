@@ -16,7 +16,7 @@ from pathlib import Path
 from unittest import mock
 
 import moorage
-from moorage import _bundle, _keywords, _outputs, _requirements, _settings
+from moorage import _bundle, _keywords, _outputs, _requirements, _settings, operators
 
 PROJECT = """
 git config --global core.excludesFile '~/excludes'; echo .env > excludes; git init -q p; cd p
@@ -190,6 +190,22 @@ class LocalTest(unittest.TestCase):
             client.submit(**given)
         with self.assertRaisesRegex(moorage.MoorageError, "has no 'moorage: 1'"):
             client.apply({"id": "w", "kind": "service"})
+
+    def test_fractions_in_variables_are_sent_as_text(self):
+        client = moorage.Client("127.0.0.1:1")
+        client._transport = mock.Mock()
+        client._transport.json.return_value = {"kind": "batch", "id": "j", "created": True, "changed": True}
+        fields = {"id": "j", "cpus": 0.5, "env": {"DECAY": 0.9}, "matrix": {"RATE": [0.3, 3]}}
+        client.apply({"moorage": 1, "kind": "job", **fields})
+        for sent in (client._transport.json.call_args.args[2], _keywords.definition(fields)):
+            self.assertEqual((sent["cpus"], sent["env"], sent["matrix"]), (0.5, {"DECAY": "0.9"}, {"RATE": ["0.3", 3]}))
+
+    def test_operator_declares_a_job_as_the_kind_that_runs_it(self):
+        message = {"id": "a", "role": "*", "now": "2027-01-01T00:00:00Z", "refusal": None, "children": []}
+        context = operators.Context(message)
+        self.assertEqual(context.child("job", "a/tidy", {"schedule": "@daily"}).kind, "cron")
+        child = context.child("job", "a/seed", {})
+        self.assertEqual((child.kind, child.definition), ("batch", {"kind": "job"}))
 
     def test_hard_links_expand_only_to_a_limit(self):
         links = [(f"out/{name}", tarfile.LNKTYPE, "out/a") for name in "bc"]

@@ -42,6 +42,20 @@ def tasks(definition: dict[str, Any]) -> Iterator[dict[str, Any]]:
                 yield part
 
 
+def spell_numbers(work: dict[str, Any]) -> None:
+    """Writes the fractions in variables as text. The master rejects them, because JSON does not keep their spelling."""
+    for name in work.keys() & {"env", "matrix"}:
+        work[name] = _spelled(work[name])
+
+
+def _spelled(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {key: _spelled(element) for key, element in value.items()}
+    if isinstance(value, list):
+        return [_spelled(element) for element in value]
+    return str(value) if isinstance(value, float) else value
+
+
 def apply(
     transport: Transport,
     given: Mapping[str, Any],
@@ -54,6 +68,7 @@ def apply(
     kind = route(given)
     definition = plain(given)
     for work in tasks(definition):
+        spell_numbers(work)
         if isinstance(work.get("workdir"), str):
             outputs = work.get("outputs") or []
             omit = [outputs] if isinstance(outputs, str) else outputs

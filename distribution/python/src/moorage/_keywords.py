@@ -74,7 +74,8 @@ def _job(fields: Mapping[str, Any]) -> dict[str, Any]:
         if arguments := _list("args", job.pop("args")):
             job["command"] = arguments
     if "matrix" in job:
-        job["matrix"] = {name: list(map(_text, _list(f"matrix.{name}", one))) for name, one in job["matrix"].items()}
+        job["matrix"] = {name: _list(f"matrix.{name}", one) for name, one in job["matrix"].items()}
+    _format.spell_numbers(job)
     secrets = _Secrets(job.pop("secrets", {}))
     _retries(job)
     _fetch(job)
@@ -97,10 +98,6 @@ def _with_units(fields: dict[str, Any]) -> dict[str, Any]:
 
 def _amount(value: Any, unit: str) -> Any:
     return f"{value:.3f}".rstrip("0").rstrip(".") + unit if isinstance(value, (int, float)) else value
-
-
-def _text(value: Any) -> Any:
-    return str(value) if isinstance(value, float) else value
 
 
 def _retries(job: dict[str, Any]) -> None:

@@ -219,6 +219,7 @@ def _reason(response: Response) -> str:
         error = json.loads(response.body)
         details = error.get("details") or []
         lines = [details] if isinstance(details, str) else [f"{d['path']}: {' '.join(d['errors'])}" for d in details]
-        return " ".join([error.get("message") or error["error"], *lines])
+        message = error.get("message") or error["error"]
+        return " ".join([f"{message}." if lines and message[-1].isalnum() else message, *lines])
     except (ValueError, KeyError, TypeError, AttributeError):
         return f"status {response.status} {response.body[:200].decode(errors='replace')}"

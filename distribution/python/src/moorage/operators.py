@@ -13,6 +13,8 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime, timedelta, timezone
 from typing import Any, Literal, TypeVar
 
+from . import _format
+
 __all__ = ["Child", "Context", "Instance", "Outcome", "field", "serve"]
 
 _D = TypeVar("_D")
@@ -124,6 +126,8 @@ class Context:
 
     def child(self, kind: str, id: str, definition: Mapping[str, Any], *, revert: bool = False) -> Child:
         """Declares a child, and returns its state. `revert` undoes the changes that others make to it."""
+        if (route := _format.route({**definition, "kind": kind})) != kind:
+            kind, definition = route, {**definition, "kind": kind}
         declared = {"kind": kind, "id": id.removeprefix("/"), "definition": _copy(dict(definition))}
         self._output["children"].append({**declared, "revert": revert, "takeOver": False})
         known = self._known.get((kind, declared["id"]))

@@ -1,12 +1,14 @@
 package io.moorage.workload.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.Stable;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.workload.child.ChildInstance;
 import io.moorage.workload.child.ChildMessage;
+import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.RecordMapper;
 import io.moorage.workload.kind.Action;
 import io.moorage.workload.kind.Workload;
@@ -87,15 +89,22 @@ public final class Context {
      * Declares a child, and returns its state. Children are submitted in the order of these calls, and removed in the reverse order.
      * To start one after another, declare it once the first is {@link Child#ready}, and keep that fact in the status.
      *
+     * @param kind as in a file. A {@code job} or {@code workflow} becomes a child of the kind {@code batch}, or {@code cron} with a schedule.
      * @param definition the fields in the format {@code moorage: 1}, as a map, a record or a JSON tree. The keys of maps are sorted.
      */
     public Child child(String kind, String id, Object definition) {
-        var declared = new DeclaredChild(
-                kind, ChildMessage.relative(id), mapper.write(definition), false, false, Optional.empty());
+        JsonNode fields = mapper.write(definition);
+        var route = kind;
+        if (fields instanceof ObjectNode given) {
+            var named = given.deepCopy().put("kind", kind);
+            route = BundledFields.route(named);
+            fields = route.equals(kind) ? given : named;
+        }
+        var declared = new DeclaredChild(route, ChildMessage.relative(id), fields, false, false, Optional.empty());
         children.add(declared);
         var child = known.get(declared.name());
         if (child == null) {
-            return Child.absent(kind, declared.id(), declared.definition(), "", Child.Stage.SUBMITTING);
+            return Child.absent(route, declared.id(), declared.definition(), "", Child.Stage.SUBMITTING);
         }
         return ChildRecord.same(child.definition(), declared.definition()) ? child : child.outdated();
     }

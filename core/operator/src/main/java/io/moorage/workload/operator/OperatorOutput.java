@@ -59,6 +59,7 @@ public record OperatorOutput(
     /**
      * A child that should exist.
      *
+     * @param kind for a job or workflow, {@code batch} or, with a schedule, {@code cron}; the definition then has its own {@code kind}
      * @param definition in the format {@code moorage: 1}; that line, the kind, the ID and the owner are added
      * @param revert whether to submit the definition again after something else has changed the child
      * @param takeOver whether to adopt an existing workload, which only a bundled or trusted plugin may do

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.json.RecordMapper;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** An operator in another language reads and writes this JSON. */
@@ -47,6 +48,20 @@ class OperatorMessagesTest {
                         .read(parse("{\"status\": null}"), OperatorInput.class)
                         .status())
                 .isEmpty();
+    }
+
+    @Test
+    void shouldDeclareAJobAsTheKindThatRunsIt() {
+        var mapper = new RecordMapper();
+        var context = new Context(mapper.read(parse("{}"), OperatorInput.class), mapper);
+
+        var once = context.child("job", "seed", Map.of());
+        var scheduled = context.child("workflow", "tidy", Map.of("schedule", "@daily"));
+
+        assertThat(once.name()).isEqualTo("batch:seed");
+        assertThat(once.definition()).isEqualTo(parse("{\"kind\": \"job\"}"));
+        assertThat(scheduled.name()).isEqualTo("cron:tidy");
+        assertThat(context.child("service", "web", Map.of()).definition()).isEmpty();
     }
 
     private static void assertRoundTrip(Class<? extends Record> type, String text) {
