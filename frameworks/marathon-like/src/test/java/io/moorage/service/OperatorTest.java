@@ -109,9 +109,7 @@ class OperatorTest {
         assertThat(cluster.get(SERVICES + "?view=ids").json().path("ids")).isEmpty();
         // Without a size, the volume must exist.
         cluster.put(
-                SERVICES,
-                json("{'moorage': 1, 'role': 'stateful', "
-                        + DB.substring(1).replace("'1GiB'", "{'name': 'shop.db--data-0'}")));
+                SERVICES, json("{'moorage': 1, " + DB.substring(1).replace("'1GiB'", "{'name': 'shop.db--data-0'}")));
         settle();
         assertThat(task("db").agent()).isEqualTo(holder);
     }

@@ -32,8 +32,33 @@ class ShortVolumesTest extends FormatScenario {
                 .allMatch(mount ->
                         mount.settings().orElseThrow().snapshotEvery().equals(VolumeSettings.DEFAULT.snapshotEvery()));
         assertThat(host.reserved(host.agentIds().getFirst()).isEmpty()).isTrue();
-        assertThat(stored().path("role").asText()).isEqualTo("stateful");
+        assertThat(stored().path("role").asText()).isIn("", "*");
         assertThat(run(DB + ",'instances':2", 200).path("changed").asBoolean()).isFalse();
+    }
+
+    @Test
+    void shouldKeepItsRoleAndSoItsSecretsWhenAVolumeIsAdded() {
+        start("'command':'v1'");
+        var role = stored().path("role");
+
+        run(DB, 200);
+        pass(30);
+
+        assertThat(stored().path("role")).isEqualTo(role);
+        assertThat(mounts()).extracting(VolumeMount::name).containsExactly("web--data-0");
+    }
+
+    @Test
+    void shouldFindTheDataOfARemovedServiceInTheRoleStateful() {
+        start(DB + ",'role':'stateful'");
+        send("DELETE", KIND + "/web", "", 200);
+        pass(5);
+        host.restart();
+        pass(5);
+
+        start(DB);
+
+        assertThat(stored().path("role").asText()).isEqualTo("stateful");
     }
 
     @Test
@@ -154,7 +179,7 @@ class ShortVolumesTest extends FormatScenario {
     void shouldRejectAnotherRoleAndReportThatAVolumeDoesNotShrink() {
         start(DB);
 
-        assertThat(run(DB + ",'role':'shop'", 422).toString()).contains("belong to role 'stateful'");
+        assertThat(run(DB + ",'role':'shop'", 422).toString()).contains("belong to role '*'");
         assertThat(run(DB.replace("100", "50"), 200).path("warnings").toString())
                 .contains("keeps its 100 MiB", "moor volume resize web--data-0");
     }

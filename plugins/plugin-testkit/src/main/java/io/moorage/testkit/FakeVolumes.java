@@ -231,17 +231,23 @@ public final class FakeVolumes {
         }
         var current = volumes.keySet().stream()
                 .map(this::describe)
-                .filter(volume -> host.framework().roles().contains(volume.role()))
+                .filter(this::isVisible)
                 .toList();
         if (!current.equals(published)) {
             host.post(new SchedulerEvent.VolumesChanged(
                     current,
                     published.stream()
-                            .filter(volume -> !host.framework().roles().contains(volume.role()))
+                            .filter(volume -> !isVisible(volume))
                             .map(ClusterVolume::id)
                             .toList()));
             published = current;
         }
+    }
+
+    /** The master reports the volumes of {@code stateful} to every framework. */
+    private boolean isVisible(ClusterVolume volume) {
+        return host.framework().roles().contains(volume.role())
+                || volume.role().value().equals("stateful");
     }
 
     private ClusterVolume describe(String name) {

@@ -154,7 +154,10 @@ final class VolumeFeed {
         }
     }
 
-    /** Returns what can decide on a definition: the claims that last, and the setting. It is empty for a volume that admits any one writer. */
+    /**
+     * Returns what can decide on a definition: the claims that last, and the setting. It is empty for a volume that admits any one writer,
+     * except in {@code stateful}, because a volume there decides the role of a service that names none.
+     */
     private static Optional<VolumeWriters> claims(NamedVolume volume) {
         boolean many = volume.writers().equals(Optional.of(VolumeClaim.Writers.MANY));
         var lasting = volume.claims().stream()
@@ -162,7 +165,8 @@ final class VolumeFeed {
                 .filter(claim -> claim.writes() && !claim.finite())
                 .toList();
         return Optional.of(new VolumeWriters(many, lasting, List.of()))
-                .filter(any -> volume.destroyedAt().isEmpty() && (many || !lasting.isEmpty()));
+                .filter(any -> volume.destroyedAt().isEmpty()
+                        && (many || !lasting.isEmpty() || volume.role().value().equals("stateful")));
     }
 
     private static ClusterVolume outline(NamedVolume volume, VolumeWriters claims) {

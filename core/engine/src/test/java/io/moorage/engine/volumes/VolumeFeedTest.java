@@ -2,12 +2,15 @@ package io.moorage.engine.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Role;
+import io.moorage.api.VolumeSettings;
 import io.moorage.api.scheduler.ClusterVolume;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent.VolumesChanged;
 import io.moorage.api.volume.VolumeClaim;
 import io.moorage.engine.command.VolumeChange;
 import io.moorage.engine.scene.FakeFramework;
+import io.moorage.link.volume.VolumeSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,20 @@ class VolumeFeedTest extends VolumeScene {
         follower.in("other").update();
         assertThat(follower.heard(VolumesChanged.class).getLast().removed())
                 .containsExactly(volume("orders").id());
+    }
+
+    @Test
+    void shouldSendTheOutlineOfAnUnclaimedVolumeInTheRoleStateful() {
+        assertThat(ask(new VolumeChange.Create(
+                        new Role("stateful"),
+                        "db--data-0",
+                        10,
+                        VolumeSettings.DEFAULT,
+                        new VolumeSource.Empty(),
+                        Optional.of(one.id()))))
+                .isEmpty();
+
+        assertThat(latest(follower("other")).name()).isEqualTo("db--data-0");
     }
 
     @Test

@@ -177,8 +177,9 @@ final class JointChange {
                 .filter(old -> !rollback)
                 .flatMap(old -> ImportedEdit.apply(old, definition).orElseReport(this::refuse))
                 .orElse(definition);
+        boolean stateful = submitted.resident() || new VolumeMigration(state, turn).hasDataInStatefulRole(submitted);
         var given = admit(
-                ResidentRules.withRole(enforceRole(submitted, current), current, turn.caller()),
+                ResidentRules.withRole(enforceRole(submitted, current), current, turn.caller(), stateful),
                 current.map(App::definition));
         judge(given, current).ifPresent(this::refuse);
         current.map(App::definition)

@@ -1,5 +1,7 @@
 package io.moorage.service.engine;
 
+import io.moorage.api.Role;
+import io.moorage.service.engine.rules.ResidentRules;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.engine.stored.StateCodec;
@@ -9,6 +11,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.mount.NamedMount;
 import io.moorage.workload.volume.Adoptions;
 import io.moorage.workload.volume.DetachedVolume;
+import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeBinding;
 import io.moorage.workload.volume.VolumeNames;
 import java.time.Instant;
@@ -79,6 +82,28 @@ record VolumeMigration(ServiceState state, Turn turn) {
                 ? removed.stream().filter(kept -> last.equals(Optional.of(kept.since())))
                 : restored.stream();
         name(app, suitable(app, bindings(chosen).sorted(state.volumes().mostRecentFirst())), Map.of(), false);
+    }
+
+    /** Returns whether the service's own volumes are not in {@code *} but in {@code stateful}, where persistent volumes are. */
+    boolean hasDataInStatefulRole(AppDefinition app) {
+        if (app.ownMounts().isEmpty()) {
+            return false;
+        }
+        var role = PersistentVolumes.DEFAULT_ROLE;
+        var names = app.ownMounts().stream()
+                .flatMap(mount -> IntStream.range(0, Math.clamp(app.instances(), 1, ResidentRules.INSTANCES_MAX))
+                        .mapToObj(index -> mount.forInstance(index).name()))
+                .toList();
+        if (names.stream()
+                .anyMatch(name -> turn.volumes().find(Role.DEFAULT, name).isPresent())) {
+            return false;
+        }
+        var awaited = adoptions().withData(role);
+        var kept = Stream.concat(restored(app.id()), removed().filter(one -> isOf(app.id(), one)));
+        return bindings(kept).anyMatch(binding -> binding.role().equals(role))
+                || names.stream()
+                        .anyMatch(name -> awaited.contains(name)
+                                || turn.volumes().find(role, name).isPresent());
     }
 
     /** Saves the volumes of removed services from expiring, as far as their last definitions are known. */

@@ -55,8 +55,8 @@ public abstract class KindContract {
         await(
                 "the tasks",
                 () -> !runningTasks().isEmpty()
-                        && isAtRest()
-                        && !report().path("state").asText().equals("WAITING"));
+                        && !Set.of("WAITING", "STARTING", "STOPPING")
+                                .contains(report().path("state").asText()));
     }
 
     /** Runs an action on the workload. */

@@ -19,7 +19,7 @@ import java.util.function.Function;
 /** The rules for submitting and updating an app or pod with persistent volumes. */
 public final class ResidentRules {
     /** Deleting an app rewrites all its volume records in one batch. */
-    static final int INSTANCES_MAX = 1_000;
+    public static final int INSTANCES_MAX = 1_000;
 
     private static final SortedMap<String, Function<AppDefinition, Object>> FIXED =
             new TreeMap<>(Map.<String, Function<AppDefinition, Object>>of(
@@ -28,12 +28,14 @@ public final class ResidentRules {
 
     private ResidentRules() {}
 
-    /** Gives an app without a role that of its volumes. For persistent ones and those without a name, that is never {@code *}, so a file finds
-     * its data again after a removal. A confined caller gets its own role later.
+    /**
+     * Gives an app without a role that of its volumes. A confined caller gets its own role later.
+     *
+     * @param stateful whether it has or takes over persistent volumes, which cannot be in {@code *}
      */
-    public static AppDefinition withRole(AppDefinition app, Optional<App> current, Requester caller) {
-        boolean stateful = app.resident() || !app.ownMounts().isEmpty();
+    public static AppDefinition withRole(AppDefinition app, Optional<App> current, Requester caller, boolean stateful) {
         if (!(stateful
+                        || !app.ownMounts().isEmpty()
                         || current.filter(old -> sharesVolume(old.definition(), app))
                                 .isPresent())
                 || caller.confined()
