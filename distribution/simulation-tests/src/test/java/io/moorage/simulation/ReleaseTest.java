@@ -359,6 +359,13 @@ class ReleaseTest {
     }
 
     @Test
+    void shouldOrderAJobAfterThePartsInItsGroup() {
+        release("", job("shop/seed", "ok2", "'after': ['migrate']"), job("shop/migrate", "ok1", "'after': ['db']"), DB);
+
+        assertThat(shop.started).containsExactly("db", "ok1", "ok2");
+    }
+
+    @Test
     void shouldOrderNewJobsAndSchedulesThatNameEachOther() {
         release(
                 "",

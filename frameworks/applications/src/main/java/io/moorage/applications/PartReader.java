@@ -115,7 +115,7 @@ final class PartReader {
                 kept.add(reference.substring(colon + 1));
             } else if (siblings.isEmpty()) {
                 external.add(kind + ":" + ChildMessage.relative(reference.substring(colon + 1)));
-            } else if (own && environment.isEmpty()) {
+            } else if (own && part.hasPathId() && environment.isEmpty()) {
                 kept.add(reference.substring(colon + 1));
             } else if (own) {
                 siblings.forEach(other -> kept.add(reference(other)));
@@ -180,8 +180,8 @@ final class PartReader {
             }
         }
         var named = findById(dependent, kind, id);
-        // A service also finds the other kinds in its own group by their names.
-        return named.isEmpty() && dependent.hasPathId()
+        // A part also finds the others in its own group by their names.
+        return named.isEmpty()
                 ? servicePaths(dependent, id).stream()
                         .flatMap(path -> findById(dependent, kind, path).stream())
                         .toList()

@@ -70,7 +70,9 @@ final class AfterField {
             boolean own = kinds.equals(List.of(definition.kindName()))
                     && (definition.has(Definition.Trait.PATH_ID)
                             || definition.json().path("kind").asText().equals("job"));
-            if (own || kinds.isEmpty()) {
+            if (own && !siblings.isEmpty() && !definition.has(Definition.Trait.PATH_ID)) {
+                kept.add(siblings.getFirst().id());
+            } else if (own || kinds.isEmpty()) {
                 kept.add(own ? reference.substring(reference.indexOf(':') + 1) : reference);
             }
             // Services that are submitted separately do not share a deployment, which would order them.

@@ -39,9 +39,6 @@ public final class Prerequisites {
         int colon = reference.indexOf(':');
         var id = reference.substring(colon + 1);
         var kind = reference.substring(0, Math.max(0, colon));
-        var named = byId.getOrDefault(relative(id), List.of()).stream()
-                .filter(other -> !other.isSameWorkload(dependent))
-                .toList();
         if (dependent.hasPathId()) {
             var found = servicePaths(dependent, id).stream()
                     .map(path -> services.getOrDefault(path, List.of()).stream()
@@ -53,14 +50,15 @@ public final class Prerequisites {
             if (kind.equals(dependent.kindName()) || (kind.isEmpty() && !found.isEmpty())) {
                 return found;
             }
-            named = Stream.concat(Stream.of(id), servicePaths(dependent, id).stream())
-                    .map(path -> byId.getOrDefault(relative(path), List.of()).stream()
-                            .filter(other -> !other.hasPathId())
-                            .toList())
-                    .filter(others -> !others.isEmpty())
-                    .findFirst()
-                    .orElse(List.of());
         }
+        var named = Stream.concat(Stream.of(id), servicePaths(dependent, id).stream())
+                .map(path -> byId.getOrDefault(relative(path), List.of()).stream()
+                        .filter(other ->
+                                !other.isSameWorkload(dependent) && !(dependent.hasPathId() && other.hasPathId()))
+                        .toList())
+                .filter(others -> !others.isEmpty())
+                .findFirst()
+                .orElse(List.of());
         if (colon >= 0) {
             return named.stream()
                     .filter(other -> other.kindName().equals(kind)
@@ -73,7 +71,7 @@ public final class Prerequisites {
         return own.isEmpty() ? named : own;
     }
 
-    /** Returns the paths that a service's reference to another can mean. Only a plain name, or one that starts with a dot, is relative. */
+    /** Returns the paths that a reference can mean. Only a plain name, or one that starts with a dot, is relative. */
     public static List<String> servicePaths(Definition dependent, String id) {
         return ServicePaths.candidates(dependent.id(), id.contains("/") && !id.startsWith(".") ? "/" + id : id);
     }

@@ -135,7 +135,7 @@ final class JobFields {
             Field.text(
                             "after",
                             Cursor.NAME_LENGTH_MAX,
-                            "The IDs of jobs that must succeed first. With a schedule, use 'schedule.after'.")
+                            "The IDs of workloads that must succeed or be ready first. A name without a slash also finds one of the same submission in the job's own group. With a schedule, use 'schedule.after'.")
                     .list(100)
                     .formerly("dependencies"),
             Field.integer(
