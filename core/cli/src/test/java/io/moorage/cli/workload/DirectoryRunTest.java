@@ -53,6 +53,29 @@ class DirectoryRunTest {
     }
 
     @Test
+    void shouldOrderAJobAfterThePartsInItsGroup() throws IOException {
+        master.write("shop/a.yaml", "{moorage: 1, kind: job, id: shop/seed, command: x, after: migrate}");
+        master.write("shop/b.yaml", "{moorage: 1, kind: job, id: shop/migrate, command: x, after: db}");
+        master.write("shop/c.yaml", "{moorage: 1, kind: service, id: shop/db}");
+
+        assertThat(run("shop", "--dry-run").output())
+                .containsSubsequence("service:/shop/db", "batch:shop/migrate", "batch:shop/seed");
+    }
+
+    @Test
+    void shouldNotPointToTheLogsOfAFailureWithoutAFailedTask() throws IOException {
+        master.acceptCrews("a")
+                .answer(
+                        "GET crew/a",
+                        200,
+                        "{'id': 'a', 'state': 'failed', 'tasks': [{'id': 't', 'state': 'TASK_RUNNING'}]}");
+
+        assertThat(master.moor("run", master.write("a.yaml", crew("a"))).errors())
+                .contains("'crew:a' has failed", "Fix the cause")
+                .doesNotContain("moor logs");
+    }
+
+    @Test
     void shouldGiveEveryCloneOfARepositoryTheSameSource() throws IOException, InterruptedException {
         for (var clone : Map.of(
                         "laptop", "git@example.org:team/shop.git", "ci", "https://ci:secret@example.org/team/shop")

@@ -45,8 +45,8 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
                             + (stderr.isEmpty()
                                     ? failed.map(Sandbox::lastLines).orElse("")
                                     : "\nLast lines of stderr:\n  " + String.join("\n  ", stderr)),
-                    workload.json().path("tasks").isEmpty()
-                            ? "Correct the definition and run it again, or remove it with 'moor rm %s'."
+                    failed.isEmpty()
+                            ? "Fix the cause and run it again, or remove it with 'moor rm %s'."
                                     .formatted(workload.label())
                             : "Read the output with 'moor logs %s --stderr'.".formatted(workload.label()));
         }
