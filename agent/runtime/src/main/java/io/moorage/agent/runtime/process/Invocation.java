@@ -17,21 +17,31 @@ record Invocation(List<String> argv, List<String> entries) {
     /** Field 26 of {@code stat} in proc(5), counted from the end of the name, which may contain spaces. */
     private static final int START_CODE = 23;
 
+    /** Field 10, counted likewise. */
+    private static final int MINOR_FAULTS = 7;
+
     /**
      * Reads both. During an exec, either can be empty or partial, so this reads until two results agree. Empty for a
-     * process that has exited or may not be inspected, for a kernel thread, and on timeout.
+     * process that has exited or may not be inspected, for a kernel thread, for a process without arguments, and on timeout.
      */
     static Optional<Invocation> of(long pid, Duration timeout) {
-        var directory = Path.of("/proc/" + pid);
+        return of(Path.of("/proc/" + pid), timeout);
+    }
+
+    static Optional<Invocation> of(Path directory, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             while (true) {
                 var first = read(directory);
-                if (!first.argv().isEmpty() && execFinished(directory) && first.equals(read(directory))) {
+                if (!first.argv().isEmpty()
+                        && faultsAfterExec(directory).isPresent()
+                        && first.equals(read(directory))) {
                     return Optional.of(first);
                 }
                 // Zombies and kernel threads have no executable.
-                if (!Files.exists(directory.resolve("exe")) || System.nanoTime() - deadline >= 0) {
+                if (!Files.exists(directory.resolve("exe"))
+                        || (first.argv().isEmpty() && hasNoArguments(directory))
+                        || System.nanoTime() - deadline >= 0) {
                     return Optional.empty();
                 }
                 LockSupport.parkNanos(POLL.toNanos());
@@ -52,11 +62,24 @@ record Invocation(List<String> argv, List<String> entries) {
         return environment;
     }
 
-    /** An exec sets {@code startcode} after the environment, which tells an unfinished environment from an empty one. */
-    private static boolean execFinished(Path directory) throws IOException {
+    /** Some processes unmap their arguments, such as those of User-mode Linux. An exec between the two readings would cause page faults. */
+    private static boolean hasNoArguments(Path directory) throws IOException {
+        var before = faultsAfterExec(directory);
+        return before.isPresent()
+                && strings(directory.resolve("cmdline")).isEmpty()
+                && before.equals(faultsAfterExec(directory));
+    }
+
+    /**
+     * Returns the number of page faults, or empty during an exec. That sets {@code startcode} after the environment, which tells an
+     * unfinished environment from an empty one.
+     */
+    private static Optional<String> faultsAfterExec(Path directory) throws IOException {
         var stat = Files.readString(directory.resolve("stat"), StandardCharsets.ISO_8859_1);
         var fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
-        return fields.length > START_CODE && !fields[START_CODE].equals("0");
+        return fields.length > START_CODE && !fields[START_CODE].equals("0")
+                ? Optional.of(fields[MINOR_FAULTS])
+                : Optional.empty();
     }
 
     private static Invocation read(Path directory) throws IOException {

@@ -2,6 +2,9 @@ package io.moorage.agent.runtime.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +13,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Readers of a process that keeps calling exec. */
 class InvocationTest {
@@ -64,5 +69,16 @@ class InvocationTest {
         stop();
 
         assertThat(Invocation.of(process.pid(), Duration.ofDays(1))).isEmpty();
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldNotWaitForAProcessThatHasUnmappedItsArguments(@TempDir Path proc) throws IOException {
+        for (var name : List.of("cmdline", "environ", "exe")) {
+            Files.createFile(proc.resolve(name));
+        }
+        Files.writeString(proc.resolve("stat"), "7 (stub) S" + " 1".repeat(49));
+
+        assertThat(Invocation.of(proc, Duration.ofMinutes(2))).isEmpty();
     }
 }
