@@ -207,7 +207,8 @@ class RepositoryTest {
         define(PREVIEWS);
         await("#7", commit, "FAILED");
 
-        var advice = "A secret is missing. Run 'moor secret set stripe --env shop/preview', and retry.";
+        var advice =
+                "A secret is missing. Run 'moor secret set stripe --env shop/preview' and 'moor repository retry shop --pull 7'.";
         assertThat(git.statusesOf(commit)).endsWith("pending " + advice, "failure " + advice);
     }
 

@@ -92,8 +92,11 @@ public record Forge(Product product, String url) {
             case FAILED -> gitLab ? "failed" : "failure";
             case CANCELED -> gitLab ? "canceled" : "error";
         };
-        // GitHub rejects characters of four bytes.
-        var description = status.description().replaceAll("[^\\x{0}-\\x{FFFF}]", "?");
+        // GitHub rejects characters of four bytes. A task's ID would leave no room for the cause, and the link leads to
+        // the task.
+        var description = status.description()
+                .replaceAll("[^\\x{0}-\\x{FFFF}]", "?")
+                .replaceAll("Task '[^']+' on agent '[^']+'( \\(\\w+\\))?", "A task");
         var body = JsonText.object()
                 .put("state", state)
                 .put(gitLab ? "name" : "context", status.context())

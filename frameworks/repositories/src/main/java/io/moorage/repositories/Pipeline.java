@@ -300,7 +300,15 @@ final class Pipeline {
                                 .formatted(
                                         name,
                                         environment.contains("/") ? " --env " + environment : "",
-                                        source.isEmpty() ? "" : ", and retry"));
+                                        source.isEmpty() ? "" : " and '%s'".formatted(retryCommand())));
+    }
+
+    private String retryCommand() {
+        return "moor repository %s %s %s"
+                .formatted(
+                        RepositoryActions.RETRY,
+                        context.id(),
+                        target.isPreview() ? "--pull " + target.source().pull() : "--branch " + target.name());
     }
 
     private static String logs(Child application) {

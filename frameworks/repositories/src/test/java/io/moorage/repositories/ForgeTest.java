@@ -40,6 +40,16 @@ class ForgeTest {
     }
 
     @Test
+    void shouldLeaveRoomForTheCauseOfAFailure() {
+        var message =
+                "Rolled back. 'service:shop/web' failed: Task 'shop_web.instance-%s._app.1' on agent 'node1' (A0) exited with code 1."
+                        .formatted(COMMIT);
+
+        assertThat(status(GITHUB, State.FAILED, message).path("description").asText())
+                .isEqualTo("Rolled back. 'service:shop/web' failed: A task exited with code 1.");
+    }
+
+    @Test
     void shouldKeepATitleOnOneLineWithoutControlCharacters() {
         assertThat(pull("fix", "null").title()).isEqualTo("Fix [2J it (ada)");
     }
