@@ -35,8 +35,10 @@ final class Candidacy {
     private final RaftServer.Division division;
     private final RaftPeerId leader;
     private final ElectionTimeouts timeouts;
+    private final ChannelResets resets;
 
-    Candidacy(RaftServer.Division division, RaftPeerId leader, ElectionTimeouts timeouts) {
+    Candidacy(RaftServer.Division division, RaftPeerId leader, ElectionTimeouts timeouts, ChannelResets resets) {
+        this.resets = resets;
         this.timeouts = timeouts;
         this.division = division;
         this.leader = leader;
@@ -111,6 +113,7 @@ final class Candidacy {
 
     private Optional<RequestVoteReplyProto> preVote(RaftPeerId peer, TermIndex last) {
         var rpc = division.getRaftServer().getServerRpc();
+        long began = System.nanoTime();
         try {
             return Optional.of(rpc.requestVote(RequestVoteRequestProto.newBuilder()
                     .setServerRequest(header(division.getId(), peer))
@@ -120,7 +123,9 @@ final class Candidacy {
                     .build()));
         } catch (IOException | RuntimeException e) {
             LOG.debug("Cannot poll member '{}'.", peer, e);
-            if (division.getInfo().isFollower() && division.getInfo().isAlive()) {
+            if (division.getInfo().isFollower()
+                    && division.getInfo().isAlive()
+                    && resets.failed(peer.toString(), began, System.nanoTime(), timeouts.extensionMillis())) {
                 // Discard the channel: gRPC would back off for up to two minutes and fail real vote requests.
                 rpc.handleException(peer, e, true);
             }

@@ -24,6 +24,7 @@ final class LeaderMonitor implements Runnable {
     private final RaftServer.Division division;
     private final Lease lease;
     private final ElectionTimeouts timeouts;
+    private final ChannelResets resets = new ChannelResets();
 
     LeaderMonitor(RaftServer.Division division, Lease lease, ElectionTimeouts timeouts) {
         this.lease = lease;
@@ -61,7 +62,7 @@ final class LeaderMonitor implements Runnable {
     }
 
     private void monitor(RaftPeer leader) throws IOException, InterruptedException {
-        var candidacy = new Candidacy(division, leader.getId(), timeouts);
+        var candidacy = new Candidacy(division, leader.getId(), timeouts, resets);
         var timeout = new SilenceTimeout();
         var exits = new Semaphore(0);
         var connection = new LeaderConnection(RaftPeers.member(leader), exits::release);
@@ -106,7 +107,7 @@ final class LeaderMonitor implements Runnable {
             }
             Thread.sleep(TICK_MILLIS);
         }
-        awaitReturn(new Candidacy(division, division.getId(), timeouts), silence);
+        awaitReturn(new Candidacy(division, division.getId(), timeouts, resets), silence);
     }
 
     /** After a long silence, finds out in the background whether the leader or its majority was only slow. */
