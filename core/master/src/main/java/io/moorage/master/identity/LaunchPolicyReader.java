@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 
 /** Reads the launch policy. Rejects misspelled keys, which would silently disable a rule. */
 public final class LaunchPolicyReader {
+    /** The addresses that proxies have added. They have their own key, so that an operator's list does not replace them. */
+    public static final String PROXIES = "proxy_addresses";
+
     private static final int PREFIXES_MAX = 500;
     private static final int PREFIX_LENGTH_MAX = 63;
     private static final Pattern PREFIX = Pattern.compile("/?[a-z0-9]+([-./][a-z0-9]+)*");
@@ -52,6 +55,7 @@ public final class LaunchPolicyReader {
                         "id_prefixes",
                         "notify",
                         "protect_services",
+                        PROXIES,
                         ImageUser.RULE));
         var entries = field(file, "roles", JsonNode::isObject, "an object");
         var roles = new HashMap<Role, LaunchRules>();
@@ -91,7 +95,9 @@ public final class LaunchPolicyReader {
                 entry, Stream.of("ingress_roles", "ingress_addresses", "monitoring_roles", "monitoring_addresses"));
         int line = source.line(file, "protect_services");
         var roles = values(entry, "ingress_roles");
-        var addresses = values(entry, "ingress_addresses");
+        var addresses = Stream.concat(values(entry, "ingress_addresses").stream(), values(file, PROXIES).stream())
+                .distinct()
+                .toList();
         var monitoringRoles = values(entry, "monitoring_roles");
         var monitoringAddresses = values(entry, "monitoring_addresses");
         try {

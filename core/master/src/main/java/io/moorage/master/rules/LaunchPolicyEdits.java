@@ -18,8 +18,11 @@ public final class LaunchPolicyEdits {
     /** Lets an ingress connect to protected services. A policy that protects none stays as it is. */
     public static Optional<String> admitIngress(String text, String address) {
         return edit(text, policy -> {
-            if (policy.path("protect_services") instanceof ObjectNode protection) {
-                addAll(protection, "ingress_addresses", List.of(address));
+            if (LaunchPolicyReader.read(text)
+                    .serviceProtection()
+                    .filter(protection -> !protection.ingressAddresses().contains(address))
+                    .isPresent()) {
+                addAll(policy, LaunchPolicyReader.PROXIES, List.of(address));
             }
         });
     }

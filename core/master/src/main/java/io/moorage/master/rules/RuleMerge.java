@@ -8,12 +8,14 @@ import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import io.moorage.engine.change.ClusterRules;
+import io.moorage.master.identity.LaunchPolicyReader;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A partial launch policy or ACL file, merged into the one in force. Objects merge by key, other values replace, and
@@ -49,7 +51,7 @@ record RuleMerge(RuleContent content, List<String> kept) {
         }
     }
 
-    /** Returns a flag's file, which is complete, with the protection in force unless the file names that. */
+    /** Returns a flag's file, which is complete, with the protection and the proxies in force unless the file names them. */
     static RuleContent keepingProtection(RuleContent flag, ClusterRules stored) {
         var current = stored.files().get(flag.kind().key());
         if (flag.kind() != RuleKind.LAUNCH_POLICY || current == null) {
@@ -57,15 +59,11 @@ record RuleMerge(RuleContent content, List<String> kept) {
         }
         var policy = (ObjectNode) parse(flag.text());
         var before = parse(current.content().toUtf8());
-        if (policy.has(PROTECTION) || !before.has(PROTECTION)) {
-            return flag;
-        }
-        for (var key : List.of(PROTECTION, ImageUser.RULE)) {
-            if (before.has(key)) {
-                policy.set(key, before.get(key));
-            }
-        }
-        return RuleContent.parse(flag.kind(), policy.toPrettyString() + "\n", flag.file());
+        var omitted = Stream.of(PROTECTION, ImageUser.RULE, LaunchPolicyReader.PROXIES)
+                .filter(key -> before.has(key) && !policy.has(key.equals(ImageUser.RULE) ? PROTECTION : key))
+                .toList();
+        omitted.forEach(key -> policy.set(key, before.get(key)));
+        return omitted.isEmpty() ? flag : RuleContent.parse(flag.kind(), policy.toPrettyString() + "\n", flag.file());
     }
 
     /** Returns whether a flag's file is the stored one, apart from the protection that it does not name. Slow for credentials. */

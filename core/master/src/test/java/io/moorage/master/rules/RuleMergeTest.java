@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.moorage.api.Blob;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.RuleFile;
+import io.moorage.master.identity.LaunchPolicyReader;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,26 @@ class RuleMergeTest {
 
         assertThat(RuleMerge.keepingProtection(flag("{}"), stored).text()).contains("protect_services", "image_users");
         assertThat(RuleMerge.keepingProtection(off, stored)).isEqualTo(off);
+    }
+
+    @Test
+    void shouldKeepAProxysAddressWhenTheOperatorListsOthers() {
+        var current = LaunchPolicyEdits.admitIngress(PROTECTED, "10.0.0.5").orElseThrow();
+        var stored = new ClusterRules(
+                1,
+                Map.of("launchPolicy", new RuleFile(Blob.utf8(current), "applied", "ops", Instant.EPOCH)),
+                Optional.empty());
+        var list = flag("{'protect_services':{'ingress_addresses':['10.0.0.20']}}");
+
+        for (var changed : List.of(
+                RuleMerge.of(RuleKind.LAUNCH_POLICY, current, list.text()).content(),
+                RuleMerge.keepingProtection(list, stored))) {
+            assertThat(LaunchPolicyReader.read(changed.text())
+                            .serviceProtection()
+                            .orElseThrow()
+                            .ingressAddresses())
+                    .containsExactly("10.0.0.20", "10.0.0.5");
+        }
     }
 
     @Test

@@ -35,7 +35,7 @@ public final class RulesApi {
     public static final Operation<Ingress, Ingress> ADMIT_INGRESS = Operation.put(
                     "/rules/ingress",
                     MANAGE_RULES,
-                    "Add a proxy's address to `ingress_addresses`; a credential for an ingress may too")
+                    "Add a proxy's address to `proxy_addresses`; a credential for an ingress may too")
             .accepts(Ingress.class)
             .commits(Ingress.class);
 
