@@ -68,6 +68,14 @@ final class ClusterStore {
                     "The master's service cannot write to '%s'.".formatted(location),
                     "Choose a --store below /srv, /mnt or /var/lib.");
         }
+        if (directory.isPresent()
+                && master.layout.isSystem()
+                && ServiceUsers.isRoot()
+                && !rootCanWrite(directory.get())) {
+            throw master.rejection(
+                    "Root cannot create files of its own in '%s'.".formatted(location),
+                    "Mount it for writing. With NFS, export it with the option no_root_squash.");
+        }
         var owner = readMarker();
         claimed = owner.isPresent();
         if (claimed && !owner.get().equals(fingerprint)) {
@@ -88,6 +96,22 @@ final class ClusterStore {
                     "Mount it there, or first run 'moor setup --store' on the other masters with a shared directory or s3://BUCKET/PREFIX.");
         }
         checkDirectory(previous.isEmpty());
+    }
+
+    /** By default, an NFS server treats root as an unprivileged user. */
+    private static boolean rootCanWrite(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return rootCanWrite(directory.toAbsolutePath().getParent());
+        }
+        if (!Files.isWritable(directory)) {
+            return false;
+        }
+        var probe = Files.createTempFile(directory, ".moor-setup", "");
+        try {
+            return ServiceUsers.ownerId(probe) == 0;
+        } finally {
+            Files.delete(probe);
+        }
     }
 
     private void checkDirectory(boolean isNew) throws IOException {

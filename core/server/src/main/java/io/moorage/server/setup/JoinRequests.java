@@ -31,7 +31,9 @@ final class JoinRequests {
                     throw FailedException.refused(
                             "The cluster did not admit this host.",
                             response.reason(),
-                            "Run 'moor setup --invite SERVICE' on a master's host, and copy its new line.");
+                            response.unavailable() || response.conflict()
+                                    ? "Check the masters with 'moor doctor' on one of their hosts, and repeat this command."
+                                    : "Run 'moor setup --invite SERVICE' on a master's host, and copy its new line.");
                 }
             } catch (FailedException failed) {
                 if (last

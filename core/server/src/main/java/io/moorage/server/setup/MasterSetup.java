@@ -43,6 +43,9 @@ final class MasterSetup extends ServiceSetup {
     final ClusterSecret secret;
     final ClusterStore store;
     final boolean createsCluster;
+    /** Exists until the setup of a new cluster has printed the recovery key, so that an interrupted one still counts as new. */
+    final Path unfinishedMarker = layout.etc("setup.unfinished");
+
     private final PinnedCluster self;
     private final boolean usesDefaultStore;
 
@@ -62,7 +65,7 @@ final class MasterSetup extends ServiceSetup {
         if (!hasData && !joins() && (!wasSetUp() || options.noFirewall)) {
             config.set("protect-services", String.valueOf(!options.noFirewall));
         }
-        createsCluster = !hasData && !joins() && !wasSetUp();
+        createsCluster = !joins() && ((!hasData && !wasSetUp()) || Files.exists(unfinishedMarker));
         chooseAddress(hasRun);
         options.settingsOf(service).forEach((flag, value) -> {
             if (value.isEmpty() && Setting.find(flag).isPresent()) {

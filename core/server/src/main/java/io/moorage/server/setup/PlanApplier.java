@@ -31,6 +31,9 @@ record PlanApplier(HostPlan plan, HostLayout layout, Verb console) {
         if (layout.isSystem()) {
             plan.installation().install();
         }
+        if (plan.services().getFirst() instanceof MasterSetup master && master.createsCluster) {
+            HostFile.text(master.unfinishedMarker, "", HostFile.Access.PUBLIC).write(Optional.empty());
+        }
         // All files come first, so that a repeated command knows the services even if one of them failed.
         for (var setup : plan.services()) {
             write(setup);

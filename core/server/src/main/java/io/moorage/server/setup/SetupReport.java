@@ -164,7 +164,7 @@ record SetupReport(HostPlan plan, HostLayout layout, Verb console) {
                     "\nKeep this recovery key outside the cluster. Without it, no backup can be restored. Only 'moor cluster recovery-key' prints it again.\n  "
                             + key);
         }
-        if (master.wasSetUp() && !master.previousConfig.equals(master.config.text())) {
+        if (!master.createsCluster && master.wasSetUp() && !master.previousConfig.equals(master.config.text())) {
             console.say("\nIf the cluster has other masters, make the same change on each, one at a time.");
         }
         console.say("\nThe console is at %s. Next steps:".formatted(url));

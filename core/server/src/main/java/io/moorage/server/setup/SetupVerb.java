@@ -14,6 +14,7 @@ import io.moorage.server.setup.host.Installation;
 import io.moorage.server.setup.host.ServiceUsers;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,6 +57,9 @@ public final class SetupVerb extends Verb {
                                 .filter(MasterSetup::isReady)
                                 .map(this::signIn)
                                 .orElse(false));
+                if (plan.master().isPresent()) {
+                    Files.deleteIfExists(plan.master().get().unfinishedMarker);
+                }
             }
             return ExitCode.OK;
         } catch (IOException e) {

@@ -103,6 +103,18 @@ class SetupVerbTest {
     }
 
     @Test
+    void shouldPrintTheRecoveryKeyWhenAFailedSetupIsCompleted(@TempDir Path shared) throws IOException {
+        var obstacle = Files.createSymbolicLink(shared.resolve("mount"), shared.resolve("missing"));
+        var store = "--store=" + obstacle.resolve("store");
+        assertThat(host.setup("master", store).exitCode()).isNotZero();
+        assertThat(host.configFile("master")).exists();
+        Files.delete(obstacle);
+
+        assertThat(ok(host.setup("master", store)).output()).contains("moorage-recovery-");
+        assertThat(ok(host.setup()).output()).doesNotContain("moorage-recovery-");
+    }
+
+    @Test
     void shouldAddChangeAndRemoveFlagsLater() throws IOException {
         ok(host.setup("master", "--set=master.cluster=one", "--set=master.history-days=3"));
 
