@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.AgentId;
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.TaskToken;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.UserAcl;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,6 +70,22 @@ class FormatTest {
         host.world().advance(Duration.ofMinutes(2));
 
         assertThat(state()).isEqualTo("failed");
+    }
+
+    @Test
+    void shouldNameTheSubmitterInATasksTokenAfterAFailover() {
+        host.world()
+                .actAs(new Requester(
+                        Optional.of("ann"),
+                        List.of(),
+                        LaunchPolicy.NONE,
+                        UserAcl.ANY.withSubmitter(Optional.of("ann#0"))));
+        apply("job", "'command':'x','token':'read'");
+
+        host.world().restart();
+        host.start();
+
+        assertThat(TaskToken.submitterOf(host.live().getFirst().info())).contains("ann#0");
     }
 
     @Test

@@ -210,7 +210,7 @@ public final class RestoreVerb extends AskingVerb {
                     "Later revocations are unknown, so tokens are suspended, and confirming will REVOKE those of tasks and of: "
                             + report.path("suspendedTokens"));
             say(
-                    "To keep them, restart the master with its old store. Otherwise, create new tokens, and after confirming run and restart the workloads with 'token'.");
+                    "To keep them, restart the master with its old store. Otherwise, create new tokens, and after confirming run the workloads with 'token' again, with a changed variable.");
         }
         say(
                 report.path("editsAllowed").asBoolean()

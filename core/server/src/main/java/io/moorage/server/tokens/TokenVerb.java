@@ -276,7 +276,7 @@ public final class TokenVerb extends OwnerVerb {
             say("Revoked the token of task '%s' in role '%s'.".formatted(task.taskId(), task.role()));
         }
         if (!tasks.isEmpty()) {
-            say("The tasks keep running. To take a workload over, run it again and restart it.");
+            say("The tasks keep running. To take a workload over, run its file with a changed variable.");
         }
         answer(json);
         return ExitCode.OK;

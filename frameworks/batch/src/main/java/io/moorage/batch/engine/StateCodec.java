@@ -44,6 +44,7 @@ final class StateCodec {
                 .step()
                 .ifPresent(step -> json.set(
                         "step", step.toJson().put("workflow", step.workflow()).put("position", step.position())));
+        job.definition().spec().options().submitter().ifPresent(name -> json.put("submitter", name));
         json.put("tag", job.tag());
         time(json, "createdAt", job.createdAt());
         return EarlierGangs.mark(json);
@@ -59,7 +60,11 @@ final class StateCodec {
         if (definition instanceof ObjectNode fields) {
             OUTER_FIELDS.stream().filter(json::has).forEach(field -> fields.set(field, json.get(field)));
         }
-        return new Job(readDefinition(definition, step), text(json, "tag"), time(json, "createdAt"));
+        var read = readDefinition(definition, step);
+        var submitted = json.optional("submitter")
+                .map(name -> read.withSpec(read.spec().withSubmitter(Optional.of(name.asText()))))
+                .orElse(read);
+        return new Job(submitted, text(json, "tag"), time(json, "createdAt"));
     }
 
     private static JobDefinition readDefinition(JsonNode json, Optional<Step> step) {

@@ -275,7 +275,7 @@ final class JointChange {
             refuse(Refusal.of(Kind.CONFLICT, Admission.taken(given.id().value())));
         }
         if (stored.isPresent() && !given.differsBeyondCount(stored.get())) {
-            return given;
+            return given.withSubmitter(stored.get().spec().options().submitter());
         }
         given.dependencies().stream()
                 .flatMap(name -> AppId.parse(name).stream())

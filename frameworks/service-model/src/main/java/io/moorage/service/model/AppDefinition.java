@@ -146,6 +146,10 @@ public record AppDefinition(
                 : instances;
     }
 
+    public AppDefinition withSubmitter(Optional<String> submitter) {
+        return submitter.equals(spec.options().submitter()) ? this : withSpec(spec.withSubmitter(submitter));
+    }
+
     /** Returns a copy with another specification, whose role it adopts. */
     public AppDefinition withSpec(TaskSpec changed) {
         var role = changed.claim().role();

@@ -12,6 +12,7 @@ import io.moorage.framework.state.StoredRecords.Form;
 import io.moorage.service.format.StoredForm;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.HealthResultJson;
+import java.util.Optional;
 
 /** Writes and reads the stored records: JSON, each with its version in {@code v}. What cannot be read is thrown as it is. */
 public final class StateCodec {
@@ -30,7 +31,12 @@ public final class StateCodec {
     }
 
     public static ObjectNode write(Record record) {
-        return RECORDS.write(VERSION, record);
+        var json = RECORDS.write(VERSION, record);
+        // No definition has a field for the submitter.
+        if (record instanceof App app) {
+            app.definition().spec().options().submitter().ifPresent(name -> json.put("submitter", name));
+        }
+        return json;
     }
 
     public static Blob encode(Instance instance) {
@@ -42,7 +48,10 @@ public final class StateCodec {
         if (!json.has("createdAt")) {
             ((ObjectNode) json).put("createdAt", 0);
         }
-        return RECORDS.read(json, App.class);
+        var app = RECORDS.read(json, App.class);
+        return json.optional("submitter")
+                .map(name -> app.with(app.definition().withSubmitter(Optional.of(name.asText()))))
+                .orElse(app);
     }
 
     /** Most instances have no details, and share one empty record. */
