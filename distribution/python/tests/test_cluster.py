@@ -141,6 +141,12 @@ class ClusterTest(unittest.TestCase):
         self.assertEqual((job.wait().succeeded, job.read_result(2)), (3, b"14\n"))
         self.assertRaisesRegex(moorage.MoorageError, "read_result", job.fetch_outputs, self.root, 2)
 
+    def test_each_task_of_a_sweep_has_its_own_outputs(self):
+        job = self.submit("echo $MOORAGE_INDEX >out", array=2, outputs=["out"])
+        job.wait()
+        saved = {file.parent.name: file.read_text() for file in job.fetch_outputs(self.root)}
+        self.assertEqual(saved, {"0": "0\n", "1": "1\n"})
+
     def test_outputs_of_a_gang_are_merged(self):
         command = "[ $RANK = 2 ] && exit; mkdir out; touch out/$RANK out/same; echo $RANK > out/log"
         job = self.submit(command, array=3, gang=True, outputs=["out"], outputsFrom=0, partialOutputs=True)

@@ -210,7 +210,8 @@ class Job:
     ) -> list[Path]:
         """Saves the outputs of a finished task and returns the files. Only `overwrite` replaces different files.
 
-        Without `index`, the outputs of a gang's tasks are merged.
+        Without `index`, the outputs of a gang's tasks are merged, and each successful task of a sweep gets a
+        subdirectory with its index as the name.
         """
         definition = self._transport.json("GET", url("batch", self.id))["definition"]
         result = self._result(definition.get("outputsFrom") if index is None else index)
@@ -218,6 +219,15 @@ class Job:
             raise MoorageError(f"Job '{self.id}' uses 'reuse', so it has no 'outputs'. Call read_result(INDEX).")
         if "steps" in definition or not definition.get("outputs"):
             raise MoorageError(f"Job '{self.id}' has no 'outputs'. For a step, use client.job('WORKFLOW--STEP').")
+        if index is None and not definition.get("gang") and "outputsFrom" not in definition:
+            sweep = list(self.results())
+            if len(sweep) > 1:
+                return [
+                    file
+                    for one in sweep
+                    if one.state == "succeeded"
+                    for file in self.fetch_outputs(Path(directory, str(one.index)), one.index, overwrite=overwrite)
+                ]
         all_save = "outputsFrom" not in definition or definition.get("partialOutputs")
         members = self.results() if index is None and definition.get("gang") and all_save else ()
         archives = self._archives(result, [one for one in members if one.index != result.index], definition)
