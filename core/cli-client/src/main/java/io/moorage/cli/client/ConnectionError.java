@@ -42,7 +42,9 @@ record ConnectionError(MasterAddress address, String from, boolean tlsAssumed) {
                 ExitCode.UNREACHABLE,
                 "Cannot reach a master.",
                 why,
-                "Start one with 'moor up', or specify another with --master HOST:PORT or MOOR_MASTER.",
+                cause instanceof SocketTimeoutException
+                        ? "Check that host, or specify another with --master HOST:PORT or MOOR_MASTER. If you requested a change, check whether it took effect."
+                        : "Start one with 'moor up', or specify another with --master HOST:PORT or MOOR_MASTER.",
                 cause);
     }
 }
