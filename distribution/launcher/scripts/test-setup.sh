@@ -65,6 +65,7 @@ TABLE
 vm         | is_x86_64        | -                  | -             | an x86-64 host (the guest runs this host's Java)
 vm         | vm_tools_there   | mmdebstrap debian-archive-keyring e2fsprogs procps | - | mmdebstrap (for the guest's image)
 postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the tests of databases)
+vm         | kernel_tools_there | gcc libc6-dev make flex bison bc xz-utils | - | a C compiler with flex, bison and bc (for the guest's kernel)
 vm         | socat_there      | socat              | -             | socat (to connect the guest to its store)
 TABLE
   [ "${suite:-spark}" != spark ] || cat <<'TABLE'
@@ -224,6 +225,8 @@ mkfs_there() { hash mkfs.btrfs mkfs.xfs mkfs.ext4 2>/dev/null; }
 is_x86_64() { [ "$(uname -m)" = x86_64 ]; }
 
 vm_tools_there() { hash mmdebstrap mke2fs pgrep 2>/dev/null; }
+
+kernel_tools_there() { hash gcc make flex bison bc xz 2>/dev/null; }
 
 pip_is_there() { python3 -m pip --version >/dev/null 2>&1; }
 

@@ -29,7 +29,6 @@ final class GuestCluster {
     private static final String GUEST_ADDRESS = CabledHosts.address(NAMES.size());
     private static final String JAVA_OPTIONS = "-Xmx512m -XX:TieredStopAtLevel=1";
 
-    /** The guest's kernel lacks the modules of the firewall and of Docker's networks. */
     private static final String AGENT_FLAGS =
             " --no-firewall --set agent.runtime=process --set 'agent.resources=cpus:4;mem:2048;disk:4096'";
 
@@ -42,9 +41,9 @@ final class GuestCluster {
             [Service]
             Type=oneshot
             RemainAfterExit=yes
-            ExecStart=ip address add %2$s/32 dev eth0
-            ExecStart=ip link set eth0 up
-            ExecStart=ip route add default via %3$s dev eth0 onlink
+            ExecStart=ip address add %2$s/32 dev vec0
+            ExecStart=ip link set vec0 up
+            ExecStart=ip route add default via %3$s dev vec0 onlink
             END
             mkdir /etc/systemd/journald.conf.d
             printf '[Journal]\\nForwardToConsole=yes' >/etc/systemd/journald.conf.d/console.conf
