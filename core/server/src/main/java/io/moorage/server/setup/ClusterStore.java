@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -101,7 +102,8 @@ final class ClusterStore {
     /** By default, an NFS server treats root as an unprivileged user. */
     private static boolean rootCanWrite(Path directory) throws IOException {
         if (!Files.exists(directory)) {
-            return rootCanWrite(directory.toAbsolutePath().getParent());
+            return rootCanWrite(
+                    Objects.requireNonNull(directory.toAbsolutePath().getParent()));
         }
         if (!Files.isWritable(directory)) {
             return false;
