@@ -45,7 +45,6 @@ class VolumeAdoptionTest {
     moorage: 1
     kind: job
     id: read
-    role: stateful
     timeout: 30s
     command: until cat in/other; do sleep 0.1; done
     volumes: {in: {name: shop.db--files-0, readOnly: true}}
