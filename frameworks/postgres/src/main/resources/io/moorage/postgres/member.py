@@ -284,7 +284,7 @@ class Member:
     def join(self, name, primary, version):
         """Empties the member, and puts it in its predecessor's place. As a learner, it cannot endanger etcd's majority."""
         if DOMAIN not in read("/etc/hosts"):
-            self.problem = "It has no service names, which several members need. Run the agents as root, or set 'instances: 1'."
+            self.problem = "It has no service names, which several members need. Run the agents as root and check 'moor doctor', or set 'instances: 1'."
             return False
         self.problem = ""
         etcd = Server(self.run, f"m{primary}.{DOMAIN}", 2379)

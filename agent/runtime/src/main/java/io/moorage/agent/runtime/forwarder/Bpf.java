@@ -23,9 +23,10 @@ final class Bpf {
 
     private Bpf() {}
 
-    static int createMap(int type, int keyBytes, int entries, int flags) throws IOException {
+    /** Allocates all entries now. Otherwise they come from a small reserve, which a series of insertions can empty. */
+    static int createMap(int type, int keyBytes, int entries) throws IOException {
         var map = attributes().putInt(type).putInt(keyBytes).putInt(Long.BYTES);
-        return Syscalls.checked(call(MAP_CREATE, map.putInt(entries).putInt(flags)), "create a BPF map");
+        return Syscalls.checked(call(MAP_CREATE, map.putInt(entries)), "create a BPF map");
     }
 
     static OptionalLong get(int map, byte[] key) {

@@ -29,7 +29,7 @@ final class RecentCallers {
     private final int users;
 
     RecentCallers() throws IOException {
-        users = Bpf.createMap(LRU_MAP, Long.BYTES, ENTRIES_MAX, 0);
+        users = Bpf.createMap(LRU_MAP, Long.BYTES, ENTRIES_MAX);
     }
 
     /** Starts recording the connections to the addresses in {@link SocketSteering#endpoints}. */

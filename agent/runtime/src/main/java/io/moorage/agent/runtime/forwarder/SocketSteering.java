@@ -13,12 +13,11 @@ import java.util.Set;
  * the program when this process exits. Used by one thread at a time.
  */
 final class SocketSteering {
-    /** Virtual addresses and their open ports together. */
+    /** Virtual addresses and their open ports together. Their map takes about 10 MiB of the kernel's memory. */
     private static final int ENTRIES_MAX = 1 << 17;
 
     private static final int HASH_MAP = 1;
     private static final int SOCKET_MAP = 15;
-    private static final int NO_PREALLOCATION = 1;
     private static final int LOOKUP_PROGRAM = 30;
     private static final int LOOKUP_HOOK = 36;
     private static final int RLIMIT_MEMLOCK = 8;
@@ -31,7 +30,7 @@ final class SocketSteering {
     SocketSteering() throws IOException {
         // Before Linux 5.11, maps count as locked memory.
         Syscalls.setrlimit(RLIMIT_MEMLOCK, new long[] {-1, -1});
-        endpoints = Bpf.createMap(HASH_MAP, Long.BYTES, ENTRIES_MAX, NO_PREALLOCATION);
+        endpoints = Bpf.createMap(HASH_MAP, Long.BYTES, ENTRIES_MAX);
     }
 
     /** Returns the descriptor of the map, for other programs that need the virtual addresses. */
@@ -74,7 +73,7 @@ final class SocketSteering {
 
     /** Starts steering in a namespace. Returns a descriptor; closing it stops the steering. */
     int attach(int namespace, int listener) throws IOException {
-        int sockets = Bpf.createMap(SOCKET_MAP, Integer.BYTES, 1, 0);
+        int sockets = Bpf.createMap(SOCKET_MAP, Integer.BYTES, 1);
         try {
             Bpf.put(sockets, new byte[Integer.BYTES], listener);
             return Bpf.attach(SteeringProgram.assemble(endpoints, sockets), LOOKUP_PROGRAM, LOOKUP_HOOK, namespace);
