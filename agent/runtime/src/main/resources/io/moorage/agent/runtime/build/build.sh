@@ -123,6 +123,18 @@ has_here_documents() {
     build --isolation rootless --network host "$probe/context" 2>&1) != *'STEP 1/4:'* ]]
 }
 
+# A user namespace cannot clear nosuid or nodev, which the agent's data directory may have. Older versions of runc try to when
+# they make a bind mount read-only, unless its options repeat them.
+wrap_runtime() {
+  export BUILDAH_RUNTIME=/run/build/runtime
+  cat >"$BUILDAH_RUNTIME" <<'END'
+#!/bin/bash
+if [[ " $* " == *' create '* ]]; then sed -Ei 's/"options":\[([^]]*"ro")/"options":["nosuid","nodev",\1/g' config.json; fi
+exec "$(command -v crun || echo runc)" "$@"
+END
+  chmod +x "$BUILDAH_RUNTIME"
+}
+
 with_buildah() {
   local option sandbox=$PWD
   mount_directories "$1"
@@ -134,6 +146,7 @@ with_buildah() {
   export CONTAINERS_HELPER_BINARY_DIR=/run/build/helpers
   mkdir "$CONTAINERS_HELPER_BINARY_DIR"
   ln -s /bin/false "$CONTAINERS_HELPER_BINARY_DIR/netavark"
+  wrap_runtime
   if [[ -e build-login.json ]]; then export REGISTRY_AUTH_FILE=$PWD/build-login.json; fi
   # Docker's engine has its own proxy for FROM.
   for option in "${options[@]}"; do

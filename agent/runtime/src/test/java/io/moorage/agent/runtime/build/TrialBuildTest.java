@@ -74,6 +74,15 @@ class TrialBuildTest {
     }
 
     @Test
+    void shouldMountSecretsAndTheContextIfTheDataIsOnARestrictedMount() throws Exception {
+        var mount = "mount --bind -o nosuid,nodev,noatime \"$0\" \"$0\" && cd \"$PWD\" && exec \"$@\"";
+        var dockerfile = TrialBuild.DOCKERFILE + "RUN --mount=type=bind,target=/context test -f /context/Dockerfile\n";
+
+        assertThat(TrialBuild.failure(data, List.of("unshare", "--mount", "sh", "-c", mount, data.toString()), dockerfile))
+                .isEmpty();
+    }
+
+    @Test
     void shouldBuildWithTheBuildahOfUbuntu2204() throws Exception {
         install("buildah", BUILDAH_OF_22_04);
 
