@@ -1,5 +1,5 @@
 // User-Mode Linux makes a slow system call for every reading of the clock, which keeps an idle JVM busy. With this library
-// preloaded, a process repeats its last reading for about a millisecond.
+// preloaded, a process repeats its last reading for about a millisecond of the guest's time.
 #define _GNU_SOURCE
 #include <stdatomic.h>
 #include <stdint.h>
@@ -8,7 +8,7 @@
 #include <unistd.h>
 #include <x86intrin.h>
 
-static constexpr uint64_t CYCLES_MAX = 3'000'000;
+static constexpr uint64_t CYCLES_MAX = 3'000'000 * SLOWDOWN;
 static constexpr int64_t SECOND = 1'000'000'000;
 
 static struct {

@@ -37,7 +37,7 @@ start_orders() {
 moorage: 1
 kind: service
 id: shop/orders
-command: python3 orders.py
+command: python3 \$MESOS_SANDBOX/orders.py
 port: 80
 routes: [shop.example.org/orders]
 instances: 2
@@ -48,35 +48,53 @@ $(sed 's/^/    /' "$tests/site/orders.py")
 END"
 }
 
-# Each second, one client reads the page and another writes a new number. The logs have a request's time, number and status.
-# Like a browser, curl tries the next address if a host does not accept the connection.
+# One client reads the page and another writes a new number, each about once in a second of the guests. The logs have a request's
+# time, number and status. Like a browser, curl tries the next address if a host does not accept the connection.
 start_load() {
   # shellcheck disable=SC2016 # the inner shell expands it
   local loop='for ((n = 1; n < 10000; n++)); do
-    echo "$EPOCHSECONDS $n $(curl -s -o /dev/null -w "%{http_code}" --connect-timeout 6 -m 30 -X "$0" "https://shop.example.org${1//N/$n}")"
-    sleep 1
+    status=$(curl -s -o /dev/null -w "%{http_code}" --connect-timeout $((3 * SLOWDOWN)) -m $((15 * SLOWDOWN)) -X "$0" "https://shop.example.org${1//N/$n}")
+    echo "$EPOCHSECONDS $n $status"
+    sleep $((SLOWDOWN / 2))
   done'
-  serve reads "HOME=$site/laptop" bash -c "$loop" GET /
-  serve writes "HOME=$site/laptop" bash -c "$loop" POST /orders/N
+  serve reads "HOME=$site/laptop" "SLOWDOWN=$SLOWDOWN" bash -c "$loop" GET /
+  serve writes "HOME=$site/laptop" "SLOWDOWN=$SLOWDOWN" bash -c "$loop" POST /orders/N
 }
 
-succeeds() { [ "$(tail -n 5 "$site/$1.log" | awk -v since=$((EPOCHSECONDS - 30)) '$1 > since && $3 == 200' | wc -l)" = 5 ]; }
+has_all_hosts() { [ "$(on host1 'moor doctor' | grep -cE '^ok +(masters +all 3 responding|agents +[34] agents connected)')" = 2 ]; }
+
+has_all_instances() {
+  local services name
+  services=$(laptop 'moor ps')
+  for name; do grep -qE "^/shop/$name +running +([0-9])/\1 " <<<"$services" || return; done
+}
+
+# Holds if the last requests of each log all succeeded, and did so after the given time.
+serves_since() {
+  local log
+  for log in reads writes; do
+    [ "$(tail -n 5 "$site/$log.log" | awk -v since="$1" '$1 > since && $3 == 200' | wc -l)" = 5 ] || return
+  done
+}
+
+await_service() { await serves_since "$EPOCHSECONDS"; }
 
 # Runs a fault, and waits until the caller's "is_whole" holds. No acknowledged write may be missing from the caller's "query".
+# The result's times are those of the guests.
 survive() {
   local began=$EPOCHSECONDS acknowledged rows log
   "$@"
+  await_service
   await is_whole
-  await succeeds reads
-  await succeeds writes
   acknowledged=$(awk '$3 == 200 { print $2 }' "$site/writes.log")
   rows=$(query 'table writes')
   expect 'the lost writes' "$(grep -vxFf <(echo "$rows") <<<"$acknowledged" | xargs)" ''
   {
-    printf '%s: whole after %d s' "$*" $((EPOCHSECONDS - began))
+    printf '%s: whole after %d s with all %d commits' "$*" $(((EPOCHSECONDS - began) / SLOWDOWN)) "$(wc -l <<<"$acknowledged")"
     for log in reads writes; do
-      awk -v since="$began" -v name=$log '$1 >= since { all++; if ($3 != 200) failed++; else { if ($1 - last > gap) gap = $1 - last; last = $1 } }
-        BEGIN { last = since } END { printf "; %d of %d %s failed, longest gap %d s", failed, all, name, gap }' "$site/$log.log"
+      awk -v since="$began" -v name=$log -v slowdown="$SLOWDOWN" 'BEGIN { last = since }
+        $1 >= since { all++; if ($3 != 200) failed++; else { if ($1 - last > gap) gap = $1 - last; last = $1 } }
+        END { printf "; %d of %d %s failed, longest gap %d s", failed, all, name, gap / slowdown }' "$site/$log.log"
     done
     echo
   } | tee -a "$site/results"

@@ -7,6 +7,8 @@ NAMESPACE=moorage-$(basename "$site")
 OUTSIDE=10.77.0.1
 HOSTS=(host1 host2 host3)
 declare -A ADDRESS=([files]=10.77.0.10 [host1]=10.77.0.11 [host2]=10.77.0.12 [host3]=10.77.0.13 [host4]=10.77.0.14)
+# A second of the guests lasts this many real ones. At full speed, the servers' timers alone would fill two cores.
+SLOWDOWN=4
 # The guests share two cores: create no start-up cache, and skip bytecode verification and the optimizing compiler.
 JVM_SETTINGS='[Manager]
 DefaultEnvironment=MOOR_NO_CACHE=1 "MOOR_JAVA_OPTS=-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1"'
@@ -17,7 +19,8 @@ outside() { nsenter "--net=/run/netns/$NAMESPACE" "$@"; }
 vm() {
   local accelerator=
   [ "$1" != host4 ] || accelerator=${MOORAGE_VM_ACCELERATOR:-tcg}
-  outside env "MOORAGE_VM_TAP=$1" "MOORAGE_VM_ACCELERATOR=$accelerator" "$tests/vm" "$site/$1" "${@:2}"
+  outside env "MOORAGE_VM_TAP=$1" "MOORAGE_VM_ACCELERATOR=$accelerator" "MOORAGE_VM_PRELOAD=$site/slow-clock.so" \
+    "$tests/vm" "$site/$1" "${@:2}"
 }
 
 on() { vm "$1" run "$2"; }
@@ -42,7 +45,7 @@ fail() {
 expect() { [[ $2 =~ ^($3)$ ]] || fail "$1 is '$2'; expected '$3'"; }
 
 await() {
-  local deadline=$((SECONDS + 900))
+  local deadline=$((SECONDS + 300 * SLOWDOWN))
   until "$@" &>"$site/await.log"; do
     [ "$SECONDS" -lt "$deadline" ] || fail "timed out: $*"$'\n'"$(cat "$site/await.log")"
     sleep 5
@@ -104,10 +107,13 @@ start_guest() {
     on files "echo '/mnt/shared *(rw,no_root_squash,no_subtree_check)' >/etc/exports; systemctl --quiet enable nfs-server"
   else
     on "$1" "echo '${ADDRESS[files]}:/mnt/shared /mnt/shared nfs4 defaults' >>/etc/fstab; systemctl --quiet enable docker"
-    # The servers' timers alone can fill a guest's CPU, of which a small container would get too little to pass its deadlines.
-    on "$1" "mkdir /etc/systemd/system/docker-.scope.d; printf '[Scope]\\nCPUWeight=300' >/etc/systemd/system/docker-.scope.d/lab.conf"
   fi
   vm "$1" reboot
+}
+
+# The guests' time of day stays ahead for some hours, because they would reject a certificate from their future.
+compile() {
+  gcc -std=c23 -O2 -shared -fPIC "-DSLOWDOWN=$SLOWDOWN" "-DEPOCH=$((EPOCHSECONDS + 4 * 3600))" -o "$site/$1.so" "$tests/site/$1.c"
 }
 
 start_lab() {
@@ -117,10 +123,11 @@ start_lab() {
   # These download packages, which nothing in the namespace can.
   "$tests/build-kernel"
   "$tests/build-image"
-  gcc -std=c23 -O2 -shared -fPIC -o "$site/cached-clock.so" "$tests/site/cached-clock.c"
+  each compile cached-clock slow-clock
   create_network
   start_stand_ins
-  each start_guest files "${HOSTS[@]}"
+  start_guest files
+  each start_guest "${HOSTS[@]}"
 }
 
 stop_lab() {
@@ -150,3 +157,9 @@ partition() {
 }
 
 heal() { outside nft delete table bridge partition; }
+
+power_off() { vm "$1" power-off; }
+
+power_on() { vm "$1" power-on; }
+
+reboot() { vm "$1" reboot; }
