@@ -92,15 +92,18 @@ final class Forwarder {
     void apply(ForwardingTable next) throws IOException {
         next.routes().forEach((virtual, all) -> {
             var near = next.near().getOrDefault(virtual, Set.of());
-            instances.compute(
-                    virtual, (key, old) -> old != null && old.has(all, near) ? old : new Instances(all, near));
+            var old = instancesOf(virtual);
+            if (!instances.containsKey(virtual) || !old.has(all, near)) {
+                instances.put(virtual, new Instances(all, near));
+                old.endOutage();
+            }
         });
         table = next;
         used.tableChanged(next.partial());
         var waiting = replaced;
         replaced = new CountDownLatch(1);
         waiting.countDown();
-        steering.update(next);
+        steer();
         instances.keySet().retainAll(next.routes().keySet());
 
         var wanted = new HashSet<Network>();
@@ -114,6 +117,19 @@ final class Forwarder {
                 networks.remove(old.getKey());
                 old.getValue().close();
             }
+        }
+    }
+
+    private synchronized void steer() throws IOException {
+        var now = table;
+        steering.update(now, route -> !now.queues().containsKey(route) && instancesOf(route).inOutage());
+    }
+
+    private void steerOrLog() {
+        try {
+            steer();
+        } catch (IOException e) {
+            log.accept("Cannot update the open ports: " + e.getMessage() + ".");
         }
     }
 
@@ -169,7 +185,8 @@ final class Forwarder {
             awaitInstances(caller, route);
             var queue = table.queues().get(route);
             if (queue == null) {
-                loop.relay(client, instancesOf(route).connect(traffic, table.marked(), otherPort), traffic);
+                var direct = new DirectConnection(() -> current(caller, route), otherPort, this::steerOrLog);
+                loop.relay(client, direct.connect(traffic), traffic);
             } else {
                 try (var entry = ledger.add(queue.service())) {
                     var queued = new QueuedConnection(client, queue, entry, otherPort);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
@@ -29,6 +30,7 @@ final class Instances {
     private final List<Endpoint> all;
     private final Set<String> nearHosts;
     private final Map<Endpoint, Long> failedAtNanos = new ConcurrentHashMap<>();
+    private final AtomicBoolean outage = new AtomicBoolean();
 
     /** Starts at random, so that the hosts do not all choose the first instance after a change. */
     private final AtomicInteger next =
@@ -45,6 +47,24 @@ final class Instances {
 
     List<Endpoint> all() {
         return all;
+    }
+
+    /** Returns whether a failed connection has tried every instance. */
+    boolean triesAll() {
+        return all.size() <= ATTEMPTS_MAX;
+    }
+
+    /** Notes that no instance accepts connections, and returns whether that is new. */
+    boolean beginOutage() {
+        return !outage.getAndSet(true);
+    }
+
+    boolean inOutage() {
+        return outage.get();
+    }
+
+    void endOutage() {
+        outage.set(false);
     }
 
     /** Connects to an instance. Unless {@code otherPort} is 0, the connection leads to that undeclared port of it. */

@@ -3,14 +3,15 @@ package io.moorage.agent.runtime.forwarder;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Delivers connections to virtual addresses to one listening socket per network namespace, without binding their ports.
  * It uses a BPF program of type {@code sk_lookup}; see Documentation/bpf/prog_sk_lookup.rst in Linux. The kernel removes
- * the program when this process exits. Used by one thread at a time.
+ * the program when this process exits. One thread at a time updates it.
  */
 final class SocketSteering {
     /** Virtual addresses and their open ports together. Their map takes about 10 MiB of the kernel's memory. */
@@ -22,10 +23,10 @@ final class SocketSteering {
     private static final int LOOKUP_HOOK = 36;
     private static final int RLIMIT_MEMLOCK = 8;
 
-    /** The kernel's set of address and port pairs. Port 0 marks the address as virtual. */
+    /** The kernel's map of address and port pairs to 1, or to 0 while they refuse connections. Port 0 marks the address as virtual. */
     private final int endpoints;
 
-    private final Set<Endpoint> entered = new HashSet<>();
+    private final Map<Endpoint, Long> entered = new HashMap<>();
 
     SocketSteering() throws IOException {
         // Before Linux 5.11, maps count as locked memory.
@@ -39,28 +40,28 @@ final class SocketSteering {
     }
 
     /**
-     * Opens the ports that have instances or a queue; connections to all others are refused. The address of a deleted service stays
-     * virtual, so that a client that remembers it cannot reach whatever listens on all of the host's addresses.
+     * Opens the ports that have instances or a queue, unless they are in an outage. Connections to all others are refused. The address
+     * of a deleted service stays virtual, so that a client that remembers it cannot reach whatever listens on all of the host's addresses.
      */
-    void update(ForwardingTable table) throws IOException {
-        for (var old : List.copyOf(entered)) {
+    void update(ForwardingTable table, Predicate<Endpoint> inOutage) throws IOException {
+        for (var old : List.copyOf(entered.keySet())) {
             if (old.port() != 0 && !table.isOpen(old)) {
                 Bpf.delete(endpoints, key(old));
                 entered.remove(old);
             }
         }
         for (var route : table.routes().keySet()) {
-            enter(new Endpoint(route.host(), 0));
+            enter(new Endpoint(route.host(), 0), 1);
             if (table.isOpen(route)) {
-                enter(route);
+                enter(route, inOutage.test(route) ? 0 : 1);
             }
         }
     }
 
-    private void enter(Endpoint endpoint) throws IOException {
-        if (!entered.contains(endpoint)) {
-            Bpf.put(endpoints, key(endpoint), 1);
-            entered.add(endpoint);
+    private void enter(Endpoint endpoint, long value) throws IOException {
+        if (entered.getOrDefault(endpoint, -1L) != value) {
+            Bpf.put(endpoints, key(endpoint), value);
+            entered.put(endpoint, value);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
  * <pre>
  * if (address, 0) is not in endpoints: look up the socket as usual
  * if neither (address, port) nor (address, OTHER_PORTS) is in endpoints: refuse
+ * if the value of that entry is 0: refuse
  * deliver to sockets[0], or refuse if that fails, as it does for UDP
  * </pre>
  */
@@ -105,6 +106,8 @@ final class SteeringProgram {
         emit(STORE_CONSTANT, STACK, 0, KEY_PORT, ForwardingTable.OTHER_PORTS);
         lookUp(endpoints, KEY_ADDRESS, toDrop);
         land(toDeliver);
+        emit(LOAD_WORD, 0, 0, 0, 0);
+        jump(JUMP_IF_EQUAL, 0, toDrop);
 
         emit(STORE_CONSTANT, STACK, 0, KEY_PORT, 0);
         lookUp(sockets, KEY_PORT, toDrop);

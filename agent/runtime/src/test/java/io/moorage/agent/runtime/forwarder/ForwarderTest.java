@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.forwarder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.jna.NativeLibrary;
@@ -19,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,6 +88,34 @@ class ForwarderTest {
         }
 
         assertThat(greetings).containsOnly("a", "b");
+    }
+
+    /** A client with several addresses, such as libpq, tries the next one after a timeout or a refusal, but not after a reset. */
+    @Test
+    void shouldRefuseClientsWhileNoInstanceAcceptsAndLetTheFirstOneTimeOut() throws Exception {
+        var down = new Endpoint("127.0.0.1", 7011);
+        serve("red", down);
+
+        var first = connect(DB);
+        first.setSoTimeout(1000);
+        assertThatThrownBy(() -> readAll(first)).isInstanceOf(SocketTimeoutException.class);
+        Await.until("a refusal", () -> !isAccepted());
+        first.setSoTimeout(TIMEOUT_MILLIS);
+        assertThatThrownBy(() -> readAll(first)).hasMessageContaining("reset");
+
+        greet(listen(down.host(), down.port()), "back");
+        Await.until("the end of the outage", ForwarderTest::isAccepted);
+        assertThat(readAll(connect(DB))).isEqualTo("back");
+    }
+
+    @Test
+    void shouldEndAnOutageAtOnceWhenTheInstancesChange() throws Exception {
+        serve("red", CLOSED);
+        Await.until("a refusal", () -> !isAccepted());
+
+        serve("red", greeting("new"));
+
+        assertThat(readAll(connect(DB))).isEqualTo("new");
     }
 
     @ParameterizedTest
@@ -351,6 +381,10 @@ class ForwarderTest {
         serve(visible, Set.of(new Grant(new User(0), "red")), greeting("a"));
         assertThat(readAll(connect(visible))).isEqualTo("a");
         assertThat(forwarder.awaitUsed()).contains(visible.host()).doesNotContain(hidden.host());
+    }
+
+    private static boolean isAccepted() {
+        return catchThrowableOfType(ConnectException.class, () -> connect(DB).close()) == null;
     }
 
     private static void servePartial(Endpoint service, String role, Endpoint sample) throws Exception {
