@@ -177,7 +177,7 @@ public final class Gate {
                 && (permission.scheme() == Permission.Scheme.NATIVE || permission == Permission.MESOS_FRAMEWORK);
         var outOfScope = caller.scope()
                 .flatMap(scope -> ScopedRequests.denial(
-                        scope, context.request(), caller, loop.published().state()));
+                        scope, context.request(), caller, loop.readable().state()));
         if (outOfScope.isPresent()) {
             json(context, 403, outOfScope.get());
         } else if (!allowedByMesos) {
