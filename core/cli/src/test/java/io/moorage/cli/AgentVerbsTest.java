@@ -60,6 +60,7 @@ class AgentVerbsTest {
         master.answerNow("GET /moorage/v1/agents", 200, """
                 {"agents":[{"id":"c-A0","hostname":"old"},{"id":"c-A1","hostname":"new","runtimes":[
                   {"name":"process","available":true,"warning":"No limits."},
+                  {"name":"podman","available":false,"warning":"No engine."},
                   {"name":"docker","available":false,"warning":"No engine."}]}]}""");
 
         // when

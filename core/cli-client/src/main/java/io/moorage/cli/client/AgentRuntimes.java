@@ -3,6 +3,7 @@ package io.moorage.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -26,9 +27,9 @@ public final class AgentRuntimes {
     public static List<String> warnings(List<JsonNode> agents) {
         var hostsByWarning = new LinkedHashMap<String, List<String>>();
         for (var agent : agents) {
-            for (var runtime : agent.path("runtimes")) {
+            for (var warning : new LinkedHashSet<>(agent.path("runtimes").findValuesAsText("warning"))) {
                 hostsByWarning
-                        .computeIfAbsent(runtime.path("warning").asText(), warning -> new ArrayList<>())
+                        .computeIfAbsent(warning, absent -> new ArrayList<>())
                         .add(agent.path("hostname").asText());
             }
         }

@@ -146,7 +146,10 @@ public final class ClusterVerb extends Verb {
             throw FailedException.refused(
                     "Cannot load the cluster secret.",
                     String.valueOf(unusable.getMessage()),
-                    "Run this on a master host and pass the secret with --cluster-secret FILE.");
+                    "Run this on a master host and pass the secret with --cluster-secret FILE."
+                            + (action == Action.recoveryKey
+                                    ? " For a master that was started without one, that is the file 'secret' in its data directory."
+                                    : ""));
         }
     }
 
