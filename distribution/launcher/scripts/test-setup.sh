@@ -67,6 +67,7 @@ vm         | vm_tools_there   | mmdebstrap debian-archive-keyring e2fsprogs proc
 postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the tests of databases)
 vm         | kernel_tools_there | gcc libc6-dev make flex bison bc xz-utils | - | a C compiler with flex, bison and bc (for the guest's kernel)
 vm         | socat_there      | socat              | -             | socat (to connect the guest to its store)
+site       | site_tools_there | buildah docker-registry pebble nftables qemu-system-x86 openssl curl | - | QEMU with Pebble and a registry (for the site on three guests)
 TABLE
   [ "${suite:-spark}" != spark ] || cat <<'TABLE'
 spark      | pip_is_there     | python3-pip        | -             | Python with pip (to install PySpark)
@@ -224,6 +225,7 @@ mkfs_there() { hash mkfs.btrfs mkfs.xfs mkfs.ext4 2>/dev/null; }
 
 is_x86_64() { [ "$(uname -m)" = x86_64 ]; }
 
+site_tools_there() { hash buildah docker-registry pebble nft qemu-system-x86_64 openssl curl 2>/dev/null; }
 vm_tools_there() { hash mmdebstrap mke2fs pgrep 2>/dev/null; }
 
 kernel_tools_there() { hash gcc make flex bison bc xz 2>/dev/null; }

@@ -31,17 +31,16 @@ run_the_site() {
   expect 'the site' "$(tail -n 1 "$site/site.out")" 'Welcome to the shop'
 }
 
-# Starts a service that writes to the database. The argument has its definition's image and variables.
+# Starts a service that writes to the database. The arguments are its name, and the rest of its definition.
 start_orders() {
   laptop "moor run - <<'END'
 moorage: 1
 kind: service
-id: shop/orders
+id: shop/$1
 command: python3 \$MESOS_SANDBOX/orders.py
 port: 80
-routes: [shop.example.org/orders]
-instances: 2
-$1
+routes: [shop.example.org/$1]
+$2
 files:
   orders.py: |
 $(sed 's/^/    /' "$tests/site/orders.py")

@@ -145,6 +145,8 @@ install_package() {
   on "$1" 'apt-get install -qq --option Dpkg::Use-Pty=0 /opt/*.deb'
 }
 
+install() { install_package "$1" "$site/moorage.deb"; }
+
 install_on_laptop() {
   rm -rf "$site/laptop/moorage"
   dpkg-deb --fsys-tarfile "$1" | tar -x -C "$site/laptop" --strip-components 4 --transform s/package/moorage/ ./usr/lib/moorage/package
@@ -161,5 +163,10 @@ heal() { outside nft delete table bridge partition; }
 power_off() { vm "$1" power-off; }
 
 power_on() { vm "$1" power-on; }
+
+cut_power_of_all() {
+  each power_off files "${HOSTS[@]}"
+  each power_on files "${HOSTS[@]}"
+}
 
 reboot() { vm "$1" reboot; }

@@ -3,6 +3,7 @@
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <stdint.h>
+#include <sys/time.h>
 #include <time.h>
 
 static constexpr int64_t SECOND = 1'000'000'000;
@@ -28,6 +29,14 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
   int64_t start = clock == CLOCK_REALTIME ? EPOCH * SECOND : 0;
   *time = of_nanos(start + (nanos(*time) - start) / SLOWDOWN);
   return result;
+}
+
+// The source of QEMU's real-time clock.
+int gettimeofday(struct timeval *restrict time, void *restrict) {
+  struct timespec now;
+  clock_gettime(CLOCK_REALTIME, &now);
+  TIMESPEC_TO_TIMEVAL(time, &now);
+  return 0;
 }
 
 // User-Mode Linux sets only relative times.

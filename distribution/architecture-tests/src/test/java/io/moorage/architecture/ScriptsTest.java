@@ -59,6 +59,7 @@ class ScriptsTest {
                         "distribution/vm-tests/build-previous-package",
                         "distribution/vm-tests/site/first-cluster",
                         "distribution/vm-tests/site/postgres-entrypoint",
+                        "distribution/vm-tests/site/upgrade",
                         "distribution/vm-tests/vm",
                         "distribution/vm-tests/guest/cgroups",
                         "distribution/vm-tests/guest/control",
