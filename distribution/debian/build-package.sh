@@ -43,6 +43,8 @@ mv "$app"/{README.md,CHANGELOG.md,LICENSE,SECURITY.md,docs,examples} usr/share/d
 cat usr/share/doc/moorage/LICENSE "$app/THIRD-PARTY-NOTICES.txt" >usr/share/doc/moorage/copyright
 cp "$here"/../../core/server/src/main/resources/io/moorage/server/setup/host/*.service usr/lib/systemd/system
 cp -R "$here/etc" .
+# "moor setup" edits these. As conffiles, they would stop every upgrade that changes them, with a question.
+mv etc/moor/* usr/share/moorage
 ln -s ../lib/moorage/current/moor usr/bin/moor
 
 for script in postinst prerm postrm; do cp "$here/maintainer-script" "DEBIAN/$script"; done
@@ -52,8 +54,6 @@ size=$(find etc usr -type f -printf '%s\n' | awk '{ sum += $1 } END { printf "%d
 sed "s/@VERSION@/$version/; s/@ARCHITECTURE@/$architecture/; s/@SIZE@/$size/; s/@GLIBC@/${glibc#GLIBC_}/" "$here/control" |
   awk '/^Maintainer:/ && ENVIRON["MOOR_MAINTAINER"] != "" { $0 = "Maintainer: " ENVIRON["MOOR_MAINTAINER"] } 1' >DEBIAN/control
 chmod -R u=rwX,go=rX,g-s .
-# Plugin settings can be secrets.
-chmod 640 etc/moor/*
 find . -exec touch --no-dereference --date "@$SOURCE_DATE_EPOCH" {} +
 
 package=$target/moorage_${version}_$architecture.deb
