@@ -25,7 +25,11 @@ vm() {
 
 on() { vm "$1" run "$2"; }
 
-laptop() { outside env --chdir "$site/laptop/shop" "HOME=$site/laptop" "PATH=$site/laptop/moorage:$PATH" bash -ec "$1"; }
+# The laptop's clock is not slow, so it must wait longer for a workload.
+laptop() {
+  outside env --chdir "$site/laptop/shop" "HOME=$site/laptop" "PATH=$site/laptop/moorage:$PATH" \
+    bash -ec "${1//moor run /moor run --timeout $((120 * SLOWDOWN)) }"
+}
 
 # Runs a function for each of the further arguments at once.
 each() {
@@ -48,7 +52,7 @@ await() {
   local deadline=$((SECONDS + 300 * SLOWDOWN))
   until "$@" &>"$site/await.log"; do
     [ "$SECONDS" -lt "$deadline" ] || fail "timed out: $*"$'\n'"$(cat "$site/await.log")"
-    sleep 5
+    sleep $((3 * SLOWDOWN))
   done
 }
 
