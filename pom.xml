@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.moorage</groupId>
   <artifactId>moorage</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Moorage</name>
   <description>A framework-hosting cluster manager that carries on what Apache Mesos began.</description>

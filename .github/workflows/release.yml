@@ -1,4 +1,4 @@
-# A tag such as v0.5.0 creates a draft release. distribution/archive/README.md describes the secrets.
+# A tag such as v0.6.0 creates a draft release. distribution/archive/README.md describes the secrets.
 name: Release
 on:
   push:

@@ -58,7 +58,7 @@ read_settings() {
     shift
   done
   wanted=${wanted#v}
-  case $wanted in [!0-9]* | *[!0-9A-Za-z.-]*) fail "'$wanted' is not a version. Pass one such as 0.5.0, or omit it." ;; esac
+  case $wanted in [!0-9]* | *[!0-9A-Za-z.-]*) fail "'$wanted' is not a version. Pass one such as 0.6.0, or omit it." ;; esac
   [ -n "$url" ] || fail "the download address is unknown. Pass --url with the address or directory of the release's files."
   case $url in *'{version}'*)
     wanted_or_own=${wanted:-$RELEASE_VERSION}

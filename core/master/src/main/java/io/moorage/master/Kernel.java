@@ -460,7 +460,7 @@ public final class Kernel {
 
     private static String version() {
         var version = Master.class.getPackage().getImplementationVersion();
-        return version == null ? "0.5.0-SNAPSHOT" : version;
+        return version == null ? "0.6.0-SNAPSHOT" : version;
     }
 
     /** The store is encrypted under the same condition: that no master of the previous release can lead. */
