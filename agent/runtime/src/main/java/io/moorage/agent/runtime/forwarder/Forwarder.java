@@ -122,7 +122,9 @@ final class Forwarder {
 
     private synchronized void steer() throws IOException {
         var now = table;
-        steering.update(now, route -> !now.queues().containsKey(route) && instancesOf(route).inOutage());
+        steering.update(
+                now,
+                route -> !now.queues().containsKey(route) && instancesOf(route).inOutage());
     }
 
     private void steerOrLog() {

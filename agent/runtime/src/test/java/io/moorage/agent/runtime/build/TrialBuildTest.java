@@ -78,7 +78,8 @@ class TrialBuildTest {
         var mount = "mount --bind -o nosuid,nodev,noatime \"$0\" \"$0\" && cd \"$PWD\" && exec \"$@\"";
         var dockerfile = TrialBuild.DOCKERFILE + "RUN --mount=type=bind,target=/context test -f /context/Dockerfile\n";
 
-        assertThat(TrialBuild.failure(data, List.of("unshare", "--mount", "sh", "-c", mount, data.toString()), dockerfile))
+        assertThat(TrialBuild.failure(
+                        data, List.of("unshare", "--mount", "sh", "-c", mount, data.toString()), dockerfile))
                 .isEmpty();
     }
 
