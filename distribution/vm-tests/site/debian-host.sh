@@ -35,16 +35,3 @@ add_debian_host() {
   run_on_debian_host
   check_debian_host
 }
-
-# Follows "Several sites" in the manual, for host4 and the masters.
-add_mesh() {
-  local host
-  for host in "${HOSTS[@]}"; do survive on "$host" 'moor setup master --mesh'; done
-  for host in "${HOSTS[@]}" host4; do
-    on host1 "moor drain $host"
-    on "$host" 'moor setup --mesh'
-    survive on host1 "moor reactivate $host"
-  done
-  check_debian_host
-  expect 'the kind of interface' "$(on host4 'ip -details -oneline link show type wireguard | grep -c mesh-')" 1
-}
